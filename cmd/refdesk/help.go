@@ -69,7 +69,7 @@ func wrapIndented(text string) string {
 	return done + line
 }
 
-func (c command) description() string { return wording.Capital(c.summary) + "." }
+func (c command) description() string { return wording.Capitalize(c.summary) + "." }
 
 func (c command) exampleLine() string {
 	return strings.TrimSpace("refdesk " + c.name + " " + c.example)

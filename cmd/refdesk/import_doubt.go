@@ -67,7 +67,7 @@ func (a *prompter) askDoubts(ctx context.Context, m *importMapping, r sheet.Repo
 func (a *prompter) askDoubt(ctx context.Context, d sheet.Doubt) (string, error) {
 	const cancel = "cancel"
 
-	fmt.Fprintf(a.out, "%s.\n", wording.Capital(d.Cause))
+	fmt.Fprintf(a.out, "%s.\n", wording.Capitalize(d.Cause))
 	for _, o := range d.Options {
 		fmt.Fprintf(a.out, "  %s: %s\n", o.ID, o.Label)
 	}

@@ -184,7 +184,7 @@ func missingSubcommand(c command, rest []string) error {
 	choices := lastWords(subcommands(c.name))
 	switch {
 	case len(rest) == 0:
-		return usagef("missing subcommand: %s", wording.Either(choices))
+		return usagef("missing subcommand: %s", wording.ListWithOr(choices))
 	case slices.Contains([]string{"-h", "-help", "--help", "help"}, rest[0]):
 		return flag.ErrHelp
 	case c.name == "":

@@ -88,7 +88,7 @@ func TestConfigurationReference(t *testing.T) {
 			section = strings.Replace(m[1], "peers.n0", "peers.ID", 1)
 			fmt.Fprintf(&b, "\n## `[%s]`\n\n", section)
 			if m[2] != "" {
-				fmt.Fprintf(&b, "%s.\n\n", markdown(wording.Capital(m[2])))
+				fmt.Fprintf(&b, "%s.\n\n", markdown(wording.Capitalize(m[2])))
 			}
 			b.WriteString("| Key and variable | Default | Description |\n| --- | --- | --- |\n")
 		}

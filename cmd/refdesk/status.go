@@ -144,7 +144,7 @@ func printStatus(in *invocation, s health.Status) error {
 		}
 
 		if n.DiskFree > 0 {
-			disk = wording.Space(n.DiskFree)
+			disk = wording.DiskSpace(n.DiskFree)
 		}
 
 		version := cmp.Or(n.Version, "unknown")

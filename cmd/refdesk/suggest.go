@@ -39,9 +39,9 @@ func suggestCommand(word string) string {
 
 	switch {
 	case len(named) > 0:
-		return didYouMean("", wording.Either(named))
+		return didYouMean("", wording.ListWithOr(named))
 	case len(described) > 0:
-		return didYouMean("", wording.Either(described))
+		return didYouMean("", wording.ListWithOr(described))
 	}
 	return suggest(word, lastWords(subcommands("")))
 }

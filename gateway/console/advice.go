@@ -19,7 +19,7 @@ type typedCommand struct {
 }
 
 // withAdvice adds a next step to the answer of a typed command that needs one.
-func (cc *commandContext) withAdvice(a Answer) Answer {
+func (cc *commandContext) withAdvice(a Response) Response {
 	if cc.typed == nil || !cc.isDeadEnd(a) {
 		return a
 	}
@@ -49,7 +49,7 @@ func (cc *commandContext) withAdvice(a Answer) Answer {
 }
 
 // isDeadEnd reports whether the typed command did nothing, and its answer offers nothing.
-func (cc *commandContext) isDeadEnd(a Answer) bool {
+func (cc *commandContext) isDeadEnd(a Response) bool {
 	cmd := cc.typed.cmd
 	switch {
 	case a.Text == "" || a.Text == alreadyHandled || a.Held || a.Preview != nil || len(a.Next)+len(a.Choices) > 0:
@@ -84,22 +84,22 @@ func (cc *commandContext) withoutCommandText(inv invocation) string {
 }
 
 // fittingSteps returns the commands that do what inv attempts, in the state that its target is in.
-func (cc *commandContext) fittingSteps(inv invocation) []Step {
+func (cc *commandContext) fittingSteps(inv invocation) []NextStep {
 	word := normalizeWord(inv.args)
 	switch name := inv.cmd.name; {
 	case name == "status" && word != "":
 		if steps := cc.ticketStatusSteps(word); steps != nil {
 			return steps
 		}
-		return []Step{cc.step("Go offline", "off", 0), cc.step("Go online", "on", 0)}
+		return []NextStep{cc.step("Go offline", "off", 0), cc.step("Go online", "on", 0)}
 	case name == "off" && word != "":
-		return []Step{cc.step("Take a break", "off", 0).withArgs("30m"), cc.step("Go offline until you return", "off", 0)}
+		return []NextStep{cc.step("Take a break", "off", 0).withArgs("30m"), cc.step("Go offline until you return", "off", 0)}
 	case name == "ask" && inv.number() != 0:
-		return []Step{cc.formStep("Leave a note", "note", inv.number(), "TEXT")}
+		return []NextStep{cc.formStep("Leave a note", "note", inv.number(), "TEXT")}
 	case name == "handover", name == "ask":
-		return []Step{cc.step("See who is online", "rota", 0)}
+		return []NextStep{cc.step("See who is online", "rota", 0)}
 	case name == HistoryCommand && word != "" && parseReference(word) == 0:
-		return []Step{cc.exampleStep("Find a patron's conversations", "find", "patron:NAME")}
+		return []NextStep{cc.exampleStep("Find a patron's conversations", "find", "patron:NAME")}
 	case (name == "accept" || name == "claim" || name == "join" || name == "reply") && inv.number() == 0:
 		return cc.ringingSteps(cc.snapshot())
 	}
@@ -113,7 +113,7 @@ func (cc *commandContext) fittingSteps(inv invocation) []Step {
 	return nil
 }
 
-func (cc *commandContext) fittingChatSteps(inv invocation, chat *desk.Chat) (steps []Step) {
+func (cc *commandContext) fittingChatSteps(inv invocation, chat *desk.Chat) (steps []NextStep) {
 	name := inv.cmd.name
 	offer := func(label, command string) {
 		if cc.worksIn(command, chat) {
@@ -132,11 +132,11 @@ func (cc *commandContext) fittingChatSteps(inv invocation, chat *desk.Chat) (ste
 	passesOn := name == "assign" || (name == "forward" && !isEmailAddress(first))
 	switch {
 	case passesOn && cc.worksIn("transfer", chat):
-		return []Step{cc.transferStep(chat.Number, inv.args)}
+		return []NextStep{cc.transferStep(chat.Number, inv.args)}
 	case name == "transfer" && isOwner(chat, cc.me()):
 		offer("See who is available", "transfer")
 	case name == "close" && chat.State == desk.Closed:
-		return []Step{cc.step("See your open chats", "mine", 0)}
+		return []NextStep{cc.step("See your open chats", "mine", 0)}
 	case name == "leave" && isOwner(chat, cc.me()):
 		offer("Return it to the queue", "release")
 		offer("End it", "close")
@@ -149,7 +149,7 @@ func (cc *commandContext) fittingChatSteps(inv invocation, chat *desk.Chat) (ste
 }
 
 // transferStep transfers a chat to the recipient in args if they are available, or else lists who is.
-func (cc *commandContext) transferStep(chat uint64, args string) Step {
+func (cc *commandContext) transferStep(chat uint64, args string) NextStep {
 	step := cc.step("Transfer the chat", "transfer", chat)
 	s := cc.snapshot()
 	m := matchRecipient(args, s.staff, s.deptViews)
@@ -168,7 +168,7 @@ func canRepeat(args string) bool {
 	return len(args) <= maxRetypedBytes && !strings.ContainsFunc(args, isLineBreak)
 }
 
-func (cc *commandContext) fittingTicketSteps(inv invocation, ticket *desk.Ticket) (steps []Step) {
+func (cc *commandContext) fittingTicketSteps(inv invocation, ticket *desk.Ticket) (steps []NextStep) {
 	number := ticket.Number
 	offer := func(label, command, placeholder string) {
 		switch {
@@ -182,7 +182,7 @@ func (cc *commandContext) fittingTicketSteps(inv invocation, ticket *desk.Ticket
 
 	switch inv.cmd.name {
 	case "watch":
-		return []Step{cc.openTicketStep(number)}
+		return []NextStep{cc.openTicketStep(number)}
 	case "send":
 		if _, d := cc.draft(number); d == nil {
 			offer("Write a reply", "reply", "TEXT")
@@ -206,7 +206,7 @@ func (cc *commandContext) fittingTicketSteps(inv invocation, ticket *desk.Ticket
 }
 
 // sendOrWriteStep sends the sender's draft in a ticket or, if it has no text, adds some.
-func (cc *commandContext) sendOrWriteStep(ticket uint64) Step {
+func (cc *commandContext) sendOrWriteStep(ticket uint64) NextStep {
 	if _, d := cc.draft(ticket); d == nil || len(d.Lines) == 0 {
 		return cc.formStep("Write a reply first", "reply", ticket, "TEXT")
 	}
@@ -214,10 +214,10 @@ func (cc *commandContext) sendOrWriteStep(ticket uint64) Step {
 }
 
 // ticketStatusSteps returns the step that gives the current ticket the status that word names, or nil.
-func (cc *commandContext) ticketStatusSteps(word string) []Step {
+func (cc *commandContext) ticketStatusSteps(word string) []NextStep {
 	states := []desk.TicketState{desk.TicketOpen, desk.TicketPending, desk.TicketClosed}
-	if ticket, _ := cc.ticket(cc.in.Place.Ticket); ticket == nil || ticket.Parent != 0 || !slices.Contains(states, desk.TicketState(word)) {
+	if ticket, _ := cc.ticket(cc.in.Conversation.Ticket); ticket == nil || ticket.Parent != 0 || !slices.Contains(states, desk.TicketState(word)) {
 		return nil
 	}
-	return []Step{cc.step("Change the ticket's status", "set", 0).withArgs("status=" + word)}
+	return []NextStep{cc.step("Change the ticket's status", "set", 0).withArgs("status=" + word)}
 }

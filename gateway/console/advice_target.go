@@ -13,7 +13,7 @@ import (
 
 // askForNumberFirst answers a command at the bot that has arguments but no target. It offers the whole
 // line for each conversation that the arguments name, or else for each of the sender's own.
-func (cc *commandContext) askForNumberFirst(inv invocation) Answer {
+func (cc *commandContext) askForNumberFirst(inv invocation) Response {
 	cmd := inv.cmd
 	a := cc.refusef(notDone, "put the chat's number first.")
 	list := cc.step("See your chats", "mine", 0)
@@ -38,7 +38,7 @@ func (cc *commandContext) askForNumberFirst(inv invocation) Answer {
 		args = inv.args
 	}
 
-	var steps []Step
+	var steps []NextStep
 	for _, number := range numbers {
 		if name := cc.describeTarget(cmd, number); name != "" {
 			steps = append(steps, cc.step("Use it in "+name, cmd.name, number).withArgs(args))
@@ -52,7 +52,7 @@ func (cc *commandContext) askForNumberFirst(inv invocation) Answer {
 	if len(steps) == 0 || len(steps) > maxOffers || !complete || !canRepeat(args) {
 		usage := cc.exampleStep("Try again", cmd.name, "NUMBER "+cmp.Or(cmd.args, echoInput(inv.args)))
 		usage.Bot = !cc.atBot()
-		steps = []Step{usage, list}
+		steps = []NextStep{usage, list}
 	}
 	return a.withSteps(steps...)
 }
@@ -68,8 +68,8 @@ func identifiesPatron(inv invocation) bool {
 }
 
 // ticketUsageSteps shows how to use a ticket's command at the bot, without suggesting a ticket.
-func (cc *commandContext) ticketUsageSteps(cmd *command) []Step {
-	return []Step{
+func (cc *commandContext) ticketUsageSteps(cmd *command) []NextStep {
+	return []NextStep{
 		cc.exampleStep("Use it in a ticket", cmd.name, "NUMBER").withArgs(cmd.args),
 		cc.step("See the tickets", "tickets", 0),
 	}

@@ -13,8 +13,8 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// Answers suggests answers to a patron's question. Package search implements it.
-type Answers interface {
+// AnswerSuggester suggests answers to a patron's question. Package search implements it.
+type AnswerSuggester interface {
 	// Propose returns the matching answers that the actor may read, best first. If question is
 	// empty, it uses the last question in the chat or ticket with the given number, and returns
 	// NotFound if the actor may not read that.
@@ -145,7 +145,7 @@ func (cc *commandContext) proposeHelp(inv invocation) []desk.SuggestedAnswer {
 const maxAnswerLen = 3000
 
 // listAnswers lists the suggested answers to a question. Picking an entry shows its text.
-func listAnswers(cc *commandContext, inv invocation) Answer {
+func listAnswers(cc *commandContext, inv invocation) Response {
 	question := desk.CutBytes(wording.OneLine(inv.args), 4*desk.MaxText)
 	if inv.number() == 0 && question == "" {
 		return cc.answerf("The question is missing. Add a chat's number or a few words, such as: !answers renew online.")
@@ -222,6 +222,6 @@ func proposalEntry(p desk.SuggestedAnswer, now desk.Time) listEntry {
 	what := map[desk.SuggestedAnswerSource]string{desk.SuggestedFAQ: "FAQ", desk.SuggestedSavedReply: "saved reply"}[p.Kind]
 	return listEntry{
 		label: fmt.Sprintf("%s (%s): %s", title, what, quoted(p.Text, 160)),
-		text:  wording.Cut(p.Text, maxAnswerLen),
+		text:  wording.Truncate(p.Text, maxAnswerLen),
 	}
 }

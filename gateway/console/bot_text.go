@@ -20,7 +20,7 @@ const maxOffers = 3
 
 // notUnderstood answers a message to the bot that isn't a command. Such text never reaches a
 // patron.
-func (cc *commandContext) notUnderstood(p parsedInput) Answer {
+func (cc *commandContext) notUnderstood(p parsedInput) Response {
 	if slices.Contains(reservedWords, p.word) || (p.kind == kindHeld && p.holdReason == holdUnknownCommand && p.word != "") {
 		_, args := cutWord(strings.TrimSpace(p.text))
 		why, next := cc.explainUnknown(p.word)
@@ -55,22 +55,22 @@ func (cc *commandContext) notUnderstood(p parsedInput) Answer {
 }
 
 // idleSteps offers the list that a text mentions, as in "any missed chats?", or else a break.
-func (cc *commandContext) idleSteps() []Step {
+func (cc *commandContext) idleSteps() []NextStep {
 	for word := range strings.FieldsSeq(cc.in.Body) {
 		if cmd := cc.grammar.byName[plainWord(word)]; cmd != nil && slices.Contains([]string{"queue", "missed", "tickets"}, cmd.name) {
-			return []Step{cc.step(cmd.label, cmd.name, 0)}
+			return []NextStep{cc.step(cmd.label, cmd.name, 0)}
 		}
 	}
 
 	if cc.onlineSteps() != nil {
 		return nil
 	}
-	return []Step{cc.exampleStep("Take a break", "off", "15m")}
+	return []NextStep{cc.exampleStep("Take a break", "off", "15m")}
 }
 
 // Advise answers a message to the bot that the front end cannot pass on, such as a reaction. It adds
 // the sender's ringing and open chats to text and steps, and changes nothing.
-func (c *Console) Advise(ctx context.Context, actor desk.Actor, text string, steps ...Step) (Answer, error) {
+func (c *Console) Advise(ctx context.Context, actor desk.Actor, text string, steps ...NextStep) (Response, error) {
 	cc := c.newContext(ctx, Input{Actor: actor})
 	return cc.finish(cc.withCurrentWork(cc.answerf("%s", text).withSteps(steps...)))
 }
@@ -103,12 +103,12 @@ func (cc *commandContext) isFinished(number uint64) bool {
 }
 
 // withConversation adds a chat or ticket to a, and how to get to it. ok is false if the sender may not read it.
-func (cc *commandContext) withConversation(a Answer, number uint64) (_ Answer, ok bool) {
+func (cc *commandContext) withConversation(a Response, number uint64) (_ Response, ok bool) {
 	chat, _ := cc.chat(number)
 	ticket, _ := cc.ticket(number)
 
 	switch {
-	case chat != nil && number == cc.in.Place.Chat:
+	case chat != nil && number == cc.in.Conversation.Chat:
 		a.Text += " This is the window of " + chatWithPatron(chat) + "."
 	case chat != nil && isActiveParticipant(chat, cc.me()):
 		a.Text += " " + cc.ownWindowText(chat)
@@ -128,7 +128,7 @@ func (cc *commandContext) withConversation(a Answer, number uint64) (_ Answer, o
 }
 
 // withCurrentWork adds the ringing chats, the sender's open chats and how to go online to a.
-func (cc *commandContext) withCurrentWork(a Answer) Answer {
+func (cc *commandContext) withCurrentWork(a Response) Response {
 	s := cc.snapshot()
 	for _, chat := range s.filterChats(isActiveParticipant) {
 		a.Text += "\n" + cc.ownWindowText(chat)
@@ -142,17 +142,17 @@ func (cc *commandContext) withCurrentWork(a Answer) Answer {
 }
 
 // onlineSteps returns the step that sets the sender online, or nil unless they are off duty.
-func (cc *commandContext) onlineSteps() []Step {
+func (cc *commandContext) onlineSteps() []NextStep {
 	state, _ := cc.duty()
 	if back, ok := dutySteps[state]; ok {
-		return []Step{typedOnly(Step{Label: "Go online", Command: back.Command})}
+		return []NextStep{typedOnly(NextStep{Label: "Go online", Command: back.Command})}
 	}
 	return nil
 }
 
 // ownWindowText says where the sender writes to the patron of one of their chats.
 func (cc *commandContext) ownWindowText(chat *desk.Chat) string {
-	return wording.Capital(chatWithPatron(chat)) + " has its own window." + cc.chatAddressHint(desk.Result{Chat: chat.Number})
+	return wording.Capitalize(chatWithPatron(chat)) + " has its own window." + cc.chatAddressHint(desk.Result{Chat: chat.Number})
 }
 
 func chatWithPatron(chat *desk.Chat) string {
@@ -160,7 +160,7 @@ func chatWithPatron(chat *desk.Chat) string {
 }
 
 // ringingSteps offers the chats that wait for the sender, transfers first.
-func (cc *commandContext) ringingSteps(s *snapshot) (steps []Step) {
+func (cc *commandContext) ringingSteps(s *snapshot) (steps []NextStep) {
 	waiting := s.filterChats(func(chat *desk.Chat, me string) bool {
 		return isWaiting(chat, me) && cc.isFreeToClaim(chat)
 	})
@@ -181,17 +181,17 @@ func (cc *commandContext) isFreeToClaim(chat *desk.Chat) bool {
 }
 
 // chatSteps returns the step that takes on a chat or, if that is not possible, reads it.
-func (cc *commandContext) chatSteps(chat *desk.Chat) []Step {
+func (cc *commandContext) chatSteps(chat *desk.Chat) []NextStep {
 	switch {
 	case isOffered(chat, cc.me()):
-		return []Step{cc.step("Accept "+chatWithPatron(chat), "accept", chat.Number)}
+		return []NextStep{cc.step("Accept "+chatWithPatron(chat), "accept", chat.Number)}
 	case cc.isFreeToClaim(chat):
-		return []Step{cc.step("Claim "+chatWithPatron(chat), "claim", chat.Number)}
+		return []NextStep{cc.step("Claim "+chatWithPatron(chat), "claim", chat.Number)}
 	}
-	return []Step{cc.step("Read it", HistoryCommand, chat.Number)}
+	return []NextStep{cc.step("Read it", HistoryCommand, chat.Number)}
 }
 
 // openTicketStep returns the step that shows a ticket without claiming it.
-func (cc *commandContext) openTicketStep(number uint64) Step {
+func (cc *commandContext) openTicketStep(number uint64) NextStep {
 	return cc.step("Open the ticket", HistoryCommand, number)
 }

@@ -24,7 +24,7 @@ func savedReplyFields(s *formView) []Field {
 const maxSavedReplies = 40
 
 // useSavedReply lists the saved replies, previews one, or sends it.
-func useSavedReply(cc *commandContext, inv invocation) Answer {
+func useSavedReply(cc *commandContext, inv invocation) Response {
 	all := cc.localizedReplies(inv)
 	name, more := cutWord(inv.args)
 	if len(inv.items) == 1 { // chosen in a form, or by "!N", which sets args to "show"
@@ -38,16 +38,16 @@ func useSavedReply(cc *commandContext, inv invocation) Answer {
 		return cc.listSavedReplies(all, inv, name)
 	}
 
-	savedReply, answer := cc.findSavedReply(all, inv, name)
+	savedReply, response := cc.findSavedReply(all, inv, name)
 	if savedReply == nil {
-		return answer
+		return response
 	}
 
 	text := cc.fillPlaceholders(savedReply.Text, inv)
 	switch missing := remainingPlaceholders(text, savedReply); {
 	case len(missing) > 0:
 		return cc.refusef(inv.publishMarker(), `the reply %s needs a value for %s. Its text: "%s"`,
-			savedReply.Name, strings.Join(missing, ", "), wording.Cut(text, 1000))
+			savedReply.Name, strings.Join(missing, ", "), wording.Truncate(text, 1000))
 	case normalizeWord(more) == "show":
 		return cc.answerf("%s\n%s: \"%s\"", previewNotice, savedReply.Name, text).
 			withLeadingSteps(cc.step(inv.publishLabel("it"), "c", inv.number()).withArgs(savedReply.Name))
@@ -55,15 +55,15 @@ func useSavedReply(cc *commandContext, inv invocation) Answer {
 		return cc.refusef(inv.publishMarker(), "the only word allowed after the name is show, which previews the reply.")
 	}
 
-	answer = cc.publish(inv, text)
-	if answer.Refused == nil {
+	response = cc.publish(inv, text)
+	if response.Refused == nil {
 		cc.proposeBestEffort(&desk.UseSavedReply{Name: savedReply.Name}) // only affects the sort order of saved replies
 	}
-	return answer
+	return response
 }
 
 // listSavedReplies lists the saved replies whose names start with prefix.
-func (cc *commandContext) listSavedReplies(all []*desk.SavedReply, inv invocation, prefix string) Answer {
+func (cc *commandContext) listSavedReplies(all []*desk.SavedReply, inv invocation, prefix string) Response {
 	prefix = strings.ToLower(prefix)
 	all = slices.DeleteFunc(slices.Clone(all), func(savedReply *desk.SavedReply) bool {
 		return !strings.HasPrefix(savedReply.Name, prefix)
@@ -96,7 +96,7 @@ func (cc *commandContext) listSavedReplies(all []*desk.SavedReply, inv invocatio
 
 // findSavedReply finds a saved reply by name, name prefix, or number in the latest list. If there is no
 // single match, it returns nil and the answer to give.
-func (cc *commandContext) findSavedReply(all []*desk.SavedReply, inv invocation, name string) (*desk.SavedReply, Answer) {
+func (cc *commandContext) findSavedReply(all []*desk.SavedReply, inv invocation, name string) (*desk.SavedReply, Response) {
 	list := cc.step("List them", "c", inv.number())
 	if n, ok := parseNumber(name); ok {
 		l := cc.listToActOn(savedReplyList, n)
@@ -110,7 +110,7 @@ func (cc *commandContext) findSavedReply(all []*desk.SavedReply, inv invocation,
 		own := cc.savedRepliesFor(inv.number())
 		i := slices.IndexFunc(own, func(savedReply *desk.SavedReply) bool { return savedReply.Name == strings.ToLower(name) })
 		if i >= 0 {
-			return own[i], Answer{}
+			return own[i], Response{}
 		}
 	}
 
@@ -124,7 +124,7 @@ func (cc *commandContext) findSavedReply(all []*desk.SavedReply, inv invocation,
 	if i < 0 {
 		return nil, cc.refusef(inv.publishMarker(), "no saved reply is called %s.", quoted(name, 40)).withSteps(list)
 	}
-	return all[i], Answer{}
+	return all[i], Response{}
 }
 
 // fillPlaceholders fills in a saved reply's placeholders from the target chat or ticket.
@@ -172,7 +172,7 @@ func (cc *commandContext) placeholderValues(inv invocation) map[string]string {
 }
 
 // publish sends a prepared text to a chat's patron, or adds it to a ticket's draft.
-func (cc *commandContext) publish(inv invocation, text string) Answer {
+func (cc *commandContext) publish(inv invocation, text string) Response {
 	if inv.ticket != 0 {
 		return cc.addToDraft(inv.ticket, text)
 	}

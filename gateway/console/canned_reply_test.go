@@ -70,7 +70,7 @@ func TestTicketFormShowsLocalizedReply(t *testing.T) {
 
 	w.s.mustDo(staff("sally"), &desk.ClaimChat{Chat: chat})
 	ticket := w.s.mustDo(staff("sally"), &desk.OpenTicket{Chat: chat}).Ticket
-	f, err := w.c.Form(t.Context(), staff("sally"), Place{Ticket: ticket}, "c")
+	f, err := w.c.Form(t.Context(), staff("sally"), Conversation{Ticket: ticket}, "c")
 	if err != nil || f.Fields[0].Options[0].Label != "hello – ¡Hola!" {
 		t.Errorf("got %+v, %v, want the Spanish text as first option", f, err)
 	}

@@ -33,7 +33,7 @@ var profileCommand = command{
 	ticket:      ticketCommand{run: showProfile},
 }
 
-func showProfile(cc *commandContext, inv invocation) Answer {
+func showProfile(cc *commandContext, inv invocation) Response {
 	var all []*desk.Library
 	if inv.number() == 0 {
 		all = read(cc, func(r desk.Reader) ([]*desk.Library, error) { return r.LibrariesOf(cc.me()) })
@@ -44,7 +44,7 @@ func showProfile(cc *commandContext, inv invocation) Answer {
 	word := strings.ToLower(wording.OneLine(trimFullStop(inv.args)))
 	switch {
 	case cc.err != nil:
-		return Answer{}
+		return Response{}
 	case word != "" && word != "confirm":
 		return cc.refusef(notDone, "%s is no option of !profile.", echoInput(word)).withSteps(
 			cc.step("See the library profile", "profile", inv.number()),
@@ -85,7 +85,7 @@ func (cc *commandContext) profileText(l *desk.Library) string {
 
 // withCard extends the answer to claiming a partner library's chat with that library's name and a
 // step that shows its profile.
-func (cc *commandContext) withCard(a Answer, chat uint64) Answer {
+func (cc *commandContext) withCard(a Response, chat uint64) Response {
 	l := find(cc, func(r desk.Reader) (*desk.Library, error) { return r.LibraryOfChat(chat) })
 	if l == nil || !get(cc, func(r desk.Reader) bool { return r.IsPartner(l.Departments[0]) }) {
 		return a

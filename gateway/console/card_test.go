@@ -21,9 +21,9 @@ func TestLibraryCard(t *testing.T) {
 	}
 
 	c := New(s, s.Now, Options{})
-	says := func(account string, at Place, body string) Answer {
+	says := func(account string, at Conversation, body string) Response {
 		t.Helper()
-		a, err := c.Handle(context.Background(), Input{Actor: staff(account), Place: at, Body: body})
+		a, err := c.Handle(context.Background(), Input{Actor: staff(account), Conversation: at, Body: body})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -54,39 +54,39 @@ func TestLibraryCard(t *testing.T) {
 		Node:       "n0",
 	})
 
-	taken := says("sam", Place{}, "1")
+	taken := says("sam", Conversation{}, "1")
 	if !strings.Contains(taken.Text, "You are answering for North Library.") || len(taken.Next) != 1 || taken.Next[0].Command != "!profile 1" {
 		t.Errorf("the partner reads %q, then %+v", taken.Text, taken.Next)
 	}
 
 	for _, at := range []struct {
-		Place
+		Conversation
 		typed string
-	}{{Place{Chat: 1}, "!card"}, {Place{}, "profile 1"}} {
-		if got := says("sam", at.Place, at.typed).Text; !strings.Contains(got, "20 cents a day. All fees") || !strings.Contains(got, "by Nora") {
+	}{{Conversation{Chat: 1}, "!card"}, {Conversation{}, "profile 1"}} {
+		if got := says("sam", at.Conversation, at.typed).Text; !strings.Contains(got, "20 cents a day. All fees") || !strings.Contains(got, "by Nora") {
 			t.Errorf("%s shows %q", at.typed, got)
 		}
 	}
 
-	if got := says("sam", Place{Chat: 1}, "!card confirm"); got.Refused == nil {
+	if got := says("sam", Conversation{Chat: 1}, "!card confirm"); got.Refused == nil {
 		t.Errorf("a partner confirms the card: %q", got.Text)
 	}
-	if got := says("eve", Place{}, "card 1").Text; strings.Contains(got, "20 cents") {
+	if got := says("eve", Conversation{}, "card 1").Text; strings.Contains(got, "20 cents") {
 		t.Errorf("a third library reads %q", got)
 	}
-	if got := says("sam", Place{}, "help patrons").Text; !strings.Contains(got, "profile [NUMBER] [confirm]") {
+	if got := says("sam", Conversation{}, "help patrons").Text; !strings.Contains(got, "profile [NUMBER] [confirm]") {
 		t.Errorf("help says %q", got)
 	}
 	if err := s.Advance(200 * 24 * time.Hour); err != nil {
 		t.Fatal(err)
 	}
 
-	if got := says("nora", Place{}, "card").Text; !strings.Contains(got, "may be out of date") {
+	if got := says("nora", Conversation{}, "card").Text; !strings.Contains(got, "may be out of date") {
 		t.Errorf("half a year later it says %q", got)
 	}
 
-	says("nora", Place{}, "card confirm")
-	if got := says("nora", Place{}, "card").Text; !strings.Contains(got, "by Nora") {
+	says("nora", Conversation{}, "card confirm")
+	if got := says("nora", Conversation{}, "card").Text; !strings.Contains(got, "by Nora") {
 		t.Errorf("once it is confirmed it says %q", got)
 	}
 }
@@ -108,9 +108,9 @@ func TestNoCardOnSingleLibraryDesk(t *testing.T) {
 	}
 
 	a, err := c.Handle(context.Background(), Input{
-		Actor: staff("sally"),
-		Place: Place{Chat: 1},
-		Body:  "card 1 is yours",
+		Actor:        staff("sally"),
+		Conversation: Conversation{Chat: 1},
+		Body:         "card 1 is yours",
 	})
 	if err != nil || !a.Posted {
 		t.Errorf("it was held: %q, %v", a.Text, err)

@@ -34,7 +34,7 @@ var requestRE = regexp.MustCompile(`^(?:(?:please|pls)\b` +
 // them, and "" otherwise. It ignores names shared with this chat's patron or the sender, and names
 // that the sender has already used in this chat.
 func (cc *commandContext) wrongPatronWarning(text string) string {
-	here, _ := cc.chat(cc.in.Place.Chat)
+	here, _ := cc.chat(cc.in.Conversation.Chat)
 	me := cc.sender()
 	if here == nil || me == nil {
 		return ""

@@ -33,7 +33,7 @@ func readBanForm(inv *invocation, v formValues) string {
 	return readReason(inv, v)
 }
 
-func banPatron(cc *commandContext, inv invocation) Answer {
+func banPatron(cc *commandContext, inv invocation) Response {
 	why := wording.OneLine(inv.args)
 	if first, rest := cutWord(why); !inv.fromForm && strings.EqualFold(first, banAddressOption) {
 		inv.banAddress = true
@@ -55,8 +55,8 @@ func banPatron(cc *commandContext, inv invocation) Answer {
 	}
 
 	ban := &desk.BanPatron{Chat: inv.chat, Why: why, Address: optional && inv.banAddress}
-	answer := cc.do(inv, ban, "Not banned").withText(text, inv.chat)
-	return cc.withMentions(answer, why).withSteps(cc.step("Lift the ban", "unban", inv.chat))
+	response := cc.do(inv, ban, "Not banned").withText(text, inv.chat)
+	return cc.withMentions(response, why).withSteps(cc.step("Lift the ban", "unban", inv.chat))
 }
 
 // otherOpenChat returns the number that text starts with, if that is an open chat other than here.

@@ -28,7 +28,7 @@ func TestBanBlocksAddressOnlyOnRequest(t *testing.T) {
 		{form: map[string][]string{varWhy: {"rude"}, varBanAddress: {"true"}}, blocked: true, note: "rude"},
 	} {
 		s, bot := newClaimedDesk(t)
-		in := Input{Actor: staff("sally"), Place: Place{Chat: 1}, Body: c.typed}
+		in := Input{Actor: staff("sally"), Conversation: Conversation{Chat: 1}, Body: c.typed}
 		var err error
 		if c.form != nil {
 			_, err = bot.Submit(t.Context(), in, "ban", c.form)

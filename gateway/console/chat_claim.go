@@ -31,31 +31,31 @@ func (s *snapshot) chatEntries(cmd *command, chats []*desk.Chat, limit int) (out
 	return out
 }
 
-func claimChat(cc *commandContext, inv invocation) Answer {
+func claimChat(cc *commandContext, inv invocation) Response {
 	if inv.bareNumber && cc.refersToHelpCall(inv.chat) {
 		inv.cmd = cc.grammar.byName["respond"]
 		return answerCall(cc, inv)
 	}
 
-	answer, ok := cc.try(inv, &desk.ClaimChat{Chat: inv.chat, Force: inv.force}, "Not claimed")
+	response, ok := cc.try(inv, &desk.ClaimChat{Chat: inv.chat, Force: inv.force}, "Not claimed")
 	if !ok {
-		if inv.bareNumber && answer.Refused != nil && answer.Refused.Code == desk.Ended { // perhaps a search result
-			return answer.withSteps(cc.step("Read its transcript", HistoryCommand, inv.chat))
+		if inv.bareNumber && response.Refused != nil && response.Refused.Code == desk.Ended { // perhaps a search result
+			return response.withSteps(cc.step("Read its transcript", HistoryCommand, inv.chat))
 		}
 		if chat, _ := cc.chat(inv.chat); chat != nil && isOffered(chat, cc.me()) {
-			answer.Next = nil
-			return answer.withSteps(cc.step("Accept the transfer", "accept", inv.chat))
+			response.Next = nil
+			return response.withSteps(cc.step("Accept the transfer", "accept", inv.chat))
 		}
-		return answer
+		return response
 	}
 
 	already := ""
-	if answer.Reply.Seq == 0 {
+	if response.Reply.Seq == 0 {
 		already = " already"
 	}
 
-	answer = answer.withText("Chat %d is yours%s.%s", inv.chat, already, cc.chatAddressHint(answer.Reply))
-	return cc.withCard(answer, inv.chat)
+	response = response.withText("Chat %d is yours%s.%s", inv.chat, already, cc.chatAddressHint(response.Reply))
+	return cc.withCard(response, inv.chat)
 }
 
 // IsClaim reports whether body, sent to the bot, is a bare number or a claim. Unlike most commands,
@@ -67,7 +67,7 @@ func (c *Console) IsClaim(body string) bool {
 
 // correctClaim runs a corrected claim. The mistyped number may have claimed another patron's chat, so
 // the answer names the sender's previous chat if that is unanswered.
-func (cc *commandContext) correctClaim() Answer {
+func (cc *commandContext) correctClaim() Response {
 	previous := cc.lastClaimed()
 	a := cc.answer(cc.parseInput())
 	if previous == nil || previous.Answered || previous.Number == a.Chat || !isOwner(previous, cc.me()) {
@@ -96,7 +96,7 @@ func (cc *commandContext) chatAddressHint(result desk.Result) string {
 
 // addressHintFor is chatAddressHint with another name for the patron.
 func (cc *commandContext) addressHintFor(result desk.Result, patron string) string {
-	if result.Chat == cc.in.Place.Chat || cc.opts.Address == nil {
+	if result.Chat == cc.in.Conversation.Chat || cc.opts.Address == nil {
 		return ""
 	}
 
@@ -109,12 +109,12 @@ func (cc *commandContext) addressHintFor(result desk.Result, patron string) stri
 	return " Open " + jidLink(cc.opts.Address(result.Chat)) + " to write to " + patron + "."
 }
 
-func joinChat(cc *commandContext, inv invocation) Answer {
-	answer := cc.do(inv, &desk.JoinChat{Chat: inv.chat}, "Not joined")
-	where := cc.chatAddressHint(answer.Reply)
-	if answer.Reply.Seq == 0 {
-		return answer.withText("You have already joined chat %d.%s", inv.chat, where)
+func joinChat(cc *commandContext, inv invocation) Response {
+	response := cc.do(inv, &desk.JoinChat{Chat: inv.chat}, "Not joined")
+	where := cc.chatAddressHint(response.Reply)
+	if response.Reply.Seq == 0 {
+		return response.withText("You have already joined chat %d.%s", inv.chat, where)
 	}
 	where = cmp.Or(where, " What you write there goes to the patron.")
-	return answer.withText("You have joined chat %d.%s", inv.chat, where).withSteps(cc.step("Leave it", "leave", inv.chat))
+	return response.withText("You have joined chat %d.%s", inv.chat, where).withSteps(cc.step("Leave it", "leave", inv.chat))
 }

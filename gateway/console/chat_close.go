@@ -12,30 +12,30 @@ import (
 	"refdesk/gateway/wording"
 )
 
-func dismissChat(cc *commandContext, inv invocation) Answer {
+func dismissChat(cc *commandContext, inv invocation) Response {
 	why := wording.OneLine(inv.args)
 	if why == "" {
 		return cc.refusef("Not dismissed", "please give a reason.").withSteps(cc.formStep("Dismiss it", "dismiss", inv.chat, "REASON"))
 	}
 
-	answer := cc.do(inv, &desk.DismissChat{Chat: inv.chat, Why: why}, "Not dismissed").
+	response := cc.do(inv, &desk.DismissChat{Chat: inv.chat, Why: why}, "Not dismissed").
 		withText("Chat %d is dismissed.", inv.chat)
 	if !inv.fromForm {
-		answer = answer.withSteps(cc.step("Bring it back", "undo", inv.chat))
+		response = response.withSteps(cc.step("Bring it back", "undo", inv.chat))
 	}
-	return cc.withMentions(answer, why)
+	return cc.withMentions(response, why)
 }
 
 // closeChat tags and closes a chat. The desk refuses if the patron has written a message that the
 // sender's client has not yet received.
-func closeChat(cc *commandContext, inv invocation, target *taggable) Answer {
-	found, answer := cc.parseTagArgs(inv, target)
+func closeChat(cc *commandContext, inv invocation, target *taggable) Response {
+	found, response := cc.parseTagArgs(inv, target)
 	if found == nil {
-		return answer
+		return response
 	}
 
 	before, d := cc.chat(inv.chat)
-	answer, ok := cc.try(inv, &desk.CloseChat{
+	response, ok := cc.try(inv, &desk.CloseChat{
 		Chat:        inv.chat,
 		Tags:        found.tags,
 		SeenMessage: cc.in.ackedSeq(inv.chat),
@@ -45,50 +45,50 @@ func closeChat(cc *commandContext, inv invocation, target *taggable) Answer {
 	}, "Not closed")
 
 	switch {
-	case !ok && answer.Refused != nil && answer.Refused.Code == desk.NeedsTag:
-		return cc.askForTag(inv, target, answer)
+	case !ok && response.Refused != nil && response.Refused.Code == desk.NeedsTag:
+		return cc.askForTag(inv, target, response)
 	case !ok:
-		return answer
-	case answer.Reply.Value == desk.ResultWrapUp:
-		return cc.answeredAnswer(answer, found.tags)
+		return response
+	case response.Reply.Value == desk.ResultWrapUp:
+		return cc.answeredAnswer(response, found.tags)
 	}
 
-	answer.Text = fmt.Sprintf("Chat %d is closed.", inv.chat)
+	response.Text = fmt.Sprintf("Chat %d is closed.", inv.chat)
 	// The outcome is read from the local store, which may lag behind the leader.
-	if err := cc.store.WaitApplied(cc.ctx, answer.Reply.Seq); err != nil {
-		return answer
+	if err := cc.store.WaitApplied(cc.ctx, response.Reply.Seq); err != nil {
+		return response
 	}
 	if len(found.tags) > 0 {
-		answer.Text = fmt.Sprintf("Chat %d is closed and tagged %s.", inv.chat, formatTags(found.tags))
+		response.Text = fmt.Sprintf("Chat %d is closed and tagged %s.", inv.chat, formatTags(found.tags))
 	}
 
 	switch chat, _ := cc.chat(inv.chat); {
 	case chat == nil: // trainees cannot read missed chats
-		answer.Text += " The patron hasn't had an answer, so it is listed for your colleagues to follow up."
+		response.Text += " The patron hasn't had an answer, so it is listed for your colleagues to follow up."
 	case get(cc, func(r desk.Reader) bool { return hasPendingTicket(r, inv.chat) }):
-		answer.Text += " " + pendingTicketWarning
+		response.Text += " " + pendingTicketWarning
 		if chat.List() == desk.Missed {
-			answer.Text += " Until it has one, the chat is listed under Missed chats."
+			response.Text += " Until it has one, the chat is listed under Missed chats."
 		}
 	case chat.List() == desk.Missed && chat.Answered && chat.Unreachable():
-		answer.Text += " The patron hasn't seen your reply, so it is listed under Missed chats."
+		response.Text += " The patron hasn't seen your reply, so it is listed under Missed chats."
 	case chat.List() == desk.Missed && chat.State == desk.Missed:
-		answer.Text = fmt.Sprintf("The patron never got a reply, so chat %d is now a missed chat.", inv.chat)
+		response.Text = fmt.Sprintf("The patron never got a reply, so chat %d is now a missed chat.", inv.chat)
 	case chat.List() == desk.Missed:
-		answer.Text += " The patron hasn't had an answer, so it is listed under Missed chats."
+		response.Text += " The patron hasn't had an answer, so it is listed under Missed chats."
 	case chat.FollowUp == desk.InTicket:
-		answer.Text += " The patron's last message still needs a reply in the ticket."
+		response.Text += " The patron's last message still needs a reply in the ticket."
 	}
 
 	if before != nil && before.Offer.To != "" {
-		answer.Text += fmt.Sprintf(" This cancelled the transfer to %s.", inline(cc.publicName(before.Offer.To), 40))
-		answer = answer.withSteps(cc.step("Reopen the chat", "undo", inv.chat))
+		response.Text += fmt.Sprintf(" This cancelled the transfer to %s.", inline(cc.publicName(before.Offer.To), 40))
+		response = response.withSteps(cc.step("Reopen the chat", "undo", inv.chat))
 	}
-	return answer.withSteps(cc.typedEmailSteps(inv.chat)...)
+	return response.withSteps(cc.typedEmailSteps(inv.chat)...)
 }
 
 // askForTag extends a NeedsTag refusal with the tags to choose from.
-func (cc *commandContext) askForTag(inv invocation, target *taggable, a Answer) Answer {
+func (cc *commandContext) askForTag(inv invocation, target *taggable, a Response) Response {
 	a.Text = fmt.Sprintf("Not closed: chat %d needs a tag first.", inv.chat)
 	a.Next = nil
 	switch {

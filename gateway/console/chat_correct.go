@@ -30,7 +30,7 @@ type originalMessage struct {
 // this chat or ticket, it returns the ID of the original message. Otherwise it returns ids.
 func (cc *commandContext) originalIDs(ids []string) (_ []string, corrected bool) {
 	for _, id := range ids {
-		c := find(cc, func(r desk.Reader) (*desk.Correction, error) { return r.Correction(cc.in.Place.number(), id) })
+		c := find(cc, func(r desk.Reader) (*desk.Correction, error) { return r.Correction(cc.in.Conversation.number(), id) })
 		if c != nil {
 			return []string{c.ID}, true
 		}
@@ -40,7 +40,7 @@ func (cc *commandContext) originalIDs(ids []string) (_ []string, corrected bool)
 
 // findOriginal returns the message that ids refer to, directly or through an earlier correction.
 func (cc *commandContext) findOriginal(ids []string) (o originalMessage) {
-	chat := cc.in.Place.Chat
+	chat := cc.in.Conversation.Chat
 	ids, o.typedHere = cc.originalIDs(ids)
 	matchesID := func(id string) bool { return id != "" && slices.Contains(ids, id) }
 	for _, m := range cc.chatLines() {
@@ -69,7 +69,7 @@ func (cc *commandContext) isOwnMessage(m *desk.ChatMessage) bool { return m != n
 // recordReplacement records that the input replaces o, and discards the text of o if it is held.
 func (cc *commandContext) recordReplacement(o originalMessage) (refused *desk.Error) {
 	_, refused = cc.propose(&desk.RecordCorrection{
-		Chat: cc.in.Place.number(),
+		Chat: cc.in.Conversation.number(),
 		ID:   cc.lineID(),
 		Of:   o.id,
 	}, cc.deriveKey("replace", ""))
@@ -81,10 +81,10 @@ func (cc *commandContext) recordReplacement(o originalMessage) (refused *desk.Er
 // message. If the original was never sent, the correction is handled as new input. In a ticket,
 // Correct edits the sender's draft. At the bot, only a claim or !reply can be corrected. Errors are
 // as for Handle.
-func (c *Console) Correct(ctx context.Context, in Input, ids ...string) (Answer, error) {
+func (c *Console) Correct(ctx context.Context, in Input, ids ...string) (Response, error) {
 	in.Body = normalizeBody(in.Body)
 	cc := c.newContext(ctx, in)
-	if in.Place.Ticket != 0 {
+	if in.Conversation.Ticket != 0 {
 		return cc.finishInput(cc.correctDraft(ids))
 	}
 	if why := cc.resolveSlot(); why != "" {
@@ -162,7 +162,7 @@ func (cc *commandContext) checkCorrection(m *desk.ChatMessage, p parsedInput) st
 }
 
 // rejectCorrection explains why l is unchanged and what the sender can do instead.
-func (cc *commandContext) rejectCorrection(m *desk.ChatMessage, why string) Answer {
+func (cc *commandContext) rejectCorrection(m *desk.ChatMessage, why string) Response {
 	a := cc.rejectEdit(desk.Invalid, refusal(notCorrected, why), "")
 	if isFullyRedacted(m) {
 		return a
@@ -177,8 +177,8 @@ func (cc *commandContext) rejectCorrection(m *desk.ChatMessage, why string) Answ
 }
 
 // rejectNoteOrFileCorrection says that l stays, and how to remove it.
-func (cc *commandContext) rejectNoteOrFileCorrection(m *desk.ChatMessage) Answer {
-	reject := func(why string) Answer { return cc.rejectEdit(desk.Invalid, refusal(notCorrected, why), "") }
+func (cc *commandContext) rejectNoteOrFileCorrection(m *desk.ChatMessage) Response {
+	reject := func(why string) Response { return cc.rejectEdit(desk.Invalid, refusal(notCorrected, why), "") }
 	switch {
 	case m.Removed():
 		return reject("that message has already been removed.")
@@ -193,13 +193,13 @@ func (cc *commandContext) rejectNoteOrFileCorrection(m *desk.ChatMessage) Answer
 
 // rejectUnknownMessage answers an edit of a message that is none of the sender's lines. It may be a
 // command that has saved a note here or elsewhere.
-func (cc *commandContext) rejectUnknownMessage(marker string) Answer {
+func (cc *commandContext) rejectUnknownMessage(marker string) Response {
 	const why = "that is not one of your messages in this chat. Anything that it did or saved, such as a note, stays."
 	a := cc.rejectEdit(desk.NotFound, refusal(marker, why), "")
 	if cc.atBot() {
 		return a.withSteps(cc.exampleStep("Remove a message or note", "redact", "NUMBER"))
 	}
-	return a.withSteps(cc.step("Remove a message or note", "redact", cc.in.Place.Chat))
+	return a.withSteps(cc.step("Remove a message or note", "redact", cc.in.Conversation.Chat))
 }
 
 // emailedWarning returns a warning if l has been emailed, and otherwise "".
@@ -212,7 +212,7 @@ func (cc *commandContext) emailedWarning(m *desk.ChatMessage) string {
 }
 
 // redactStep returns the step that removes l if it is the sender's last line, or else lists the lines.
-func (cc *commandContext) redactStep(label string, m *desk.ChatMessage) Step {
+func (cc *commandContext) redactStep(label string, m *desk.ChatMessage) NextStep {
 	step := cc.step(label, "redact", m.Chat)
 	if _, recent := cc.recentMessages(m.Chat, 200); findLastMessages(recent, cc.me()).isOwn(m) {
 		return step.withArgs("last")
@@ -222,9 +222,9 @@ func (cc *commandContext) redactStep(label string, m *desk.ChatMessage) Step {
 
 // Retract removes the sender's message, file or note from a chat, removes a line from a draft, or
 // discards a held text. Errors are as for Handle.
-func (c *Console) Retract(ctx context.Context, in Input, ids ...string) (Answer, error) {
+func (c *Console) Retract(ctx context.Context, in Input, ids ...string) (Response, error) {
 	cc := c.newContext(ctx, in)
-	if in.Place.Ticket != 0 {
+	if in.Conversation.Ticket != 0 {
 		return cc.finishInput(cc.retractDraft(ids))
 	}
 	if why := cc.resolveSlot(); why != "" {
@@ -235,7 +235,7 @@ func (c *Console) Retract(ctx context.Context, in Input, ids ...string) (Answer,
 	case cc.isOwnMessage(o.line):
 		return cc.finishInput(cc.retractMessage(o.line))
 	case o.held && cc.recordReplacement(o) == nil:
-		return cc.finishInput(Answer{Chat: cc.in.Place.Chat})
+		return cc.finishInput(Response{Chat: cc.in.Conversation.Chat})
 	}
 	return cc.finishInput(cc.rejectUnknownMessage(notRemoved))
 }
@@ -244,7 +244,7 @@ func (c *Console) Retract(ctx context.Context, in Input, ids ...string) (Answer,
 var sentNoteRE = regexp.MustCompile(`^(Asked colleagues|Sent .+ a correction): `)
 
 // retractMessage removes l, and the text that was sent with it if it is a file.
-func (cc *commandContext) retractMessage(m *desk.ChatMessage) Answer {
+func (cc *commandContext) retractMessage(m *desk.ChatMessage) Response {
 	caption := cc.captionOf(m)
 	a := cc.changeMessage(&desk.RedactChatMessage{Chat: m.Chat, MessageNumber: m.Number, Retracted: true}, notRemoved)
 	if caption != nil {
@@ -277,15 +277,15 @@ func (cc *commandContext) captionOf(file *desk.ChatMessage) *desk.ChatMessage {
 }
 
 // changeMessage proposes a command that edits a chat line. failure is as for do.
-func (cc *commandContext) changeMessage(x desk.Command, failure string) Answer {
-	chat := cc.in.Place.Chat
-	return cc.warnIfEmailed(chat, func() Answer {
+func (cc *commandContext) changeMessage(x desk.Command, failure string) Response {
+	chat := cc.in.Conversation.Chat
+	return cc.warnIfEmailed(chat, func() Response {
 		result := cc.proposeOrFail(x, cc.in.Key, attempt{chat: chat, failure: failure})
-		return cc.warnIfProposalDeleted(Answer{Chat: chat}, result)
+		return cc.warnIfProposalDeleted(Response{Chat: chat}, result)
 	})
 }
 
-func (cc *commandContext) rejectEdit(code desk.ErrorCode, why, unsent string) Answer {
+func (cc *commandContext) rejectEdit(code desk.ErrorCode, why, unsent string) Response {
 	a := cc.answerf("%s", why)
 	a.Unsent = unsent
 	a.Refused = &desk.Error{Code: code, Field: desk.FieldChatMessage}

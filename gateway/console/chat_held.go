@@ -34,7 +34,7 @@ func (cc *commandContext) findHeld(chat uint64, match func(*desk.HeldText) bool)
 
 // withEarlierHeld adds a step to send each of the sender's earlier held texts. The web UI
 // omits them, because it lists those texts itself.
-func (cc *commandContext) withEarlierHeld(a Answer, chat uint64) Answer {
+func (cc *commandContext) withEarlierHeld(a Response, chat uint64) Response {
 	for _, t := range cc.earlierHeld(chat) {
 		if _, sent := cc.sendHeldCommand(chat, t.N, t); sent {
 			continue
@@ -68,9 +68,9 @@ func (cc *commandContext) chatsWithHeldText() []uint64 {
 // settleHeld ensures that a bare !send only releases a text that the latest answer offered. It displaces
 // the other held texts in the answer's chats. It does so in all chats if the sender has moved on to
 // the bot, or if the answer shows something to send, in case the !send is typed in the wrong window.
-func (cc *commandContext) settleHeld(a Answer) Answer {
+func (cc *commandContext) settleHeld(a Response) Response {
 	suggests := func(command string) bool {
-		return slices.ContainsFunc(a.Next, func(s Step) bool { return s.Command == command })
+		return slices.ContainsFunc(a.Next, func(s NextStep) bool { return s.Command == command })
 	}
 	competes := suggests("!send") || strings.HasPrefix(a.Text, previewNotice) || (cc.atBot() && a.Command != "send")
 
@@ -78,10 +78,10 @@ func (cc *commandContext) settleHeld(a Answer) Answer {
 		held := cc.heldText(chat)
 		unblocked := a.Chat == chat && a.Reply.Seq != 0 && slices.Contains(unblockingCommands, a.Command)
 		switch {
-		case held == nil, a.Held && chat == cc.in.Place.Chat, suggests(cc.syntax("send", chat)):
+		case held == nil, a.Held && chat == cc.in.Conversation.Chat, suggests(cc.syntax("send", chat)):
 		case unblocked && held.Why == holdRefused:
 			a = a.withSteps(cc.offerAgain(held))
-		case competes || chat == a.Chat || chat == cc.in.Place.Chat:
+		case competes || chat == a.Chat || chat == cc.in.Conversation.Chat:
 			cc.displaceHeld(chat)
 		}
 	}
@@ -89,7 +89,7 @@ func (cc *commandContext) settleHeld(a Answer) Answer {
 }
 
 // offerAgain returns the step that sends a current held text. The web UI has its own button for that.
-func (cc *commandContext) offerAgain(held *desk.HeldText) Step {
+func (cc *commandContext) offerAgain(held *desk.HeldText) NextStep {
 	send := cc.step("Send your message "+quoted(cc.displayText(held.Text), 40)+" to the patron", "send", held.Chat)
 	send.Form = noForm
 	return send
@@ -97,10 +97,10 @@ func (cc *commandContext) offerAgain(held *desk.HeldText) Step {
 
 // answerMistypedSend handles a lone "!sned" or the like. Holding it would make the !send that corrects
 // it deliver the typo.
-func (cc *commandContext) answerMistypedSend(p parsedInput) (a Answer, handled bool) {
+func (cc *commandContext) answerMistypedSend(p parsedInput) (a Response, handled bool) {
 	cmd := cc.grammar.suspectedCommand(p)
 	if cmd == nil || !cmd.sendsHeld || len(strings.Fields(strings.TrimLeft(p.text, "! "))) != 1 {
-		return Answer{}, false
+		return Response{}, false
 	}
 
 	a = cc.refusef(notSent, "the command is spelt !send.")
@@ -132,7 +132,7 @@ func (cc *commandContext) browsedSinceHold(chat uint64) bool {
 }
 
 // dropRetypedHeld discards a held text once its author has run it as the command p, with the answer a.
-func (cc *commandContext) dropRetypedHeld(p parsedInput, a Answer) {
+func (cc *commandContext) dropRetypedHeld(p parsedInput, a Response) {
 	if p.kind != kindCommand || p.args == "" || a.Chat == 0 || a.Reply.Seq == 0 || a.Held {
 		return
 	}

@@ -14,7 +14,7 @@ import (
 )
 
 // answerCall answers the call for help in the target chat or, without a target, the only open call.
-func answerCall(cc *commandContext, inv invocation) Answer {
+func answerCall(cc *commandContext, inv invocation) Response {
 	if inv.number() == 0 {
 		open := read(cc, func(r desk.Reader) ([]desk.HelpCall, error) { return r.HelpCalls(cc.now) })
 		switch len(open) {
@@ -37,21 +37,21 @@ func answerCall(cc *commandContext, inv invocation) Answer {
 		}
 	}
 
-	answer := cc.do(inv, &desk.AnswerHelpCall{Chat: inv.chat}, "")
-	cc.waitApplied(answer.Reply)
-	answer.Text = fmt.Sprintf("You can read chat %d now. The patron is not notified.", inv.chat)
+	response := cc.do(inv, &desk.AnswerHelpCall{Chat: inv.chat}, "")
+	cc.waitApplied(response.Reply)
+	response.Text = fmt.Sprintf("You can read chat %d now. The patron is not notified.", inv.chat)
 	switch chat, _ := cc.chat(inv.chat); {
 	case chat == nil:
 	case chat.State == desk.Claimed:
-		return answer.withSteps(cc.step("Join the chat", "join", inv.chat))
+		return response.withSteps(cc.step("Join the chat", "join", inv.chat))
 	case chat.State == desk.Waiting:
-		answer.Text += " It is currently unassigned."
-		return answer.withSteps(cc.step("Claim it", "claim", inv.chat))
+		response.Text += " It is currently unassigned."
+		return response.withSteps(cc.step("Claim it", "claim", inv.chat))
 	default:
-		answer.Text += " It has ended; you can read the transcript on the staff pages."
+		response.Text += " It has ended; you can read the transcript on the staff pages."
 	}
 
-	return answer
+	return response
 }
 
 // refersToHelpCall reports whether a bare chat number answers a call for help. If the sender can
@@ -66,16 +66,16 @@ func (cc *commandContext) refersToHelpCall(number uint64) bool {
 	return alreadyAnswered || slices.ContainsFunc(open, func(c desk.HelpCall) bool { return c.Chat == number })
 }
 
-// UrgentWords describes an urgent chat: who called for help, why, and whether the call was
+// DescribeUrgentChat describes an urgent chat: who called for help, why, and whether the call was
 // answered.
-func UrgentWords(r desk.Reader, u *desk.UrgentChat) string {
-	name := Names(r)
+func DescribeUrgentChat(r desk.Reader, u *desk.UrgentChat) string {
+	name := PublicNames(r)
 	called := name(u.By) + " called for help" + urgentReasonSuffix(u)
 	c, err := r.HelpCall(u.Chat)
 	switch {
 	case err != nil:
 	case c.Open:
-		return fmt.Sprintf("Nobody has answered yet. %s. %s", called, wording.Capital(callDeliveryText(c, name)))
+		return fmt.Sprintf("Nobody has answered yet. %s. %s", called, wording.Capitalize(callDeliveryText(c, name)))
 	case len(c.Answered) > 0:
 		return fmt.Sprintf("%s has answered. %s", name(c.Answered[len(c.Answered)-1]), called)
 	}
@@ -139,7 +139,7 @@ func urgencyText(v eventView) string {
 		case v.byMe():
 			return callUnansweredText(v)
 		case v.inAudience() && (v.e.Value != desk.ValueMarked || v.isContact()):
-			return Call(v.r, desk.HelpCall{
+			return HelpCallText(v.r, desk.HelpCall{
 				Chat: v.e.Chat,
 				By:   v.e.Staff,
 				All:  v.e.Value != desk.ValueMarked,
@@ -150,7 +150,7 @@ func urgencyText(v eventView) string {
 		if !v.byMe() || err != nil || !c.Open {
 			return ""
 		}
-		return v.expand("Chat $chat: ") + callDeliveryText(c, Names(v.r)) + "."
+		return v.expand("Chat $chat: ") + callDeliveryText(c, PublicNames(v.r)) + "."
 	case desk.HelpAnswered:
 		switch {
 		case v.toMe():
@@ -176,7 +176,7 @@ func callUnansweredText(v eventView) string {
 	case v.e.N == 0:
 		return v.expand("Nobody has answered your call for help in chat $chat, and nobody else is online. Please phone someone. The desk will keep calling.")
 	case waited > time.Minute:
-		return v.expand("Nobody has answered your call for help in chat $chat for ") + wording.Roughly(waited) +
+		return v.expand("Nobody has answered your call for help in chat $chat for ") + wording.ShortDuration(waited) +
 			". The desk will keep calling."
 	}
 
@@ -185,15 +185,15 @@ func callUnansweredText(v eventView) string {
 
 const callHint = "\nReply $chat to answer"
 
-// CallLine is like Call, but adds the command that answers the call, for XMPP clients.
-func CallLine(r desk.Reader, c desk.HelpCall) string {
-	return Call(r, c) + strings.ReplaceAll(callHint, "$chat", fmt.Sprint(c.Chat))
+// HelpCallWithCommand is like HelpCallText, but adds the command that answers the call, for XMPP clients.
+func HelpCallWithCommand(r desk.Reader, c desk.HelpCall) string {
+	return HelpCallText(r, c) + strings.ReplaceAll(callHint, "$chat", fmt.Sprint(c.Chat))
 }
 
-// Call returns the text of a call for help. Recipients who may not read the chat see only its
+// HelpCallText returns the text of a call for help. Recipients who may not read the chat see only its
 // number and the caller's name.
-func Call(r desk.Reader, c desk.HelpCall) string {
-	text := fmt.Sprintf("URGENT in chat %d: %s needs your help.", c.Chat, Names(r)(c.By))
+func HelpCallText(r desk.Reader, c desk.HelpCall) string {
+	text := fmt.Sprintf("URGENT in chat %d: %s needs your help.", c.Chat, PublicNames(r)(c.By))
 	chat, errChat := r.Chat(c.Chat)
 	u, errUrgent := r.Urgent(c.Chat)
 	if errChat == nil && errUrgent == nil {

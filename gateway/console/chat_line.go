@@ -33,7 +33,7 @@ func (cc *commandContext) checkOutgoing(text string) (obj *objection, posted boo
 	}
 
 	if cc.in.Delayed != 0 {
-		switch why, posted := cc.checkDelayed(cc.in.Place.Chat, text); {
+		switch why, posted := cc.checkDelayed(cc.in.Conversation.Chat, text); {
 		case posted:
 			return nil, true
 		case why != "":
@@ -44,7 +44,7 @@ func (cc *commandContext) checkOutgoing(text string) (obj *objection, posted boo
 	if question := cc.wrongPatronWarning(text); question != "" {
 		return &objection{holdWrongPatron, question, "Send it to the patron here anyway"}, false
 	}
-	if missing := cc.unfilledPlaceholders(cc.in.Place.Chat, text); len(missing) > 0 {
+	if missing := cc.unfilledPlaceholders(cc.in.Conversation.Chat, text); len(missing) > 0 {
 		return &objection{
 			holdReason:    holdPlaceholder,
 			message:       fmt.Sprintf("please fill in %s first.", strings.Join(missing, ", ")),
@@ -56,14 +56,14 @@ func (cc *commandContext) checkOutgoing(text string) (obj *objection, posted boo
 
 // sendToPatron checks text and posts it to the chat. Text that can't be sent is held, so that
 // nothing typed is lost.
-func (cc *commandContext) sendToPatron(text string) Answer {
-	chat := cc.in.Place.Chat
+func (cc *commandContext) sendToPatron(text string) Response {
+	chat := cc.in.Conversation.Chat
 	obj, posted := cc.checkOutgoing(text)
 	text = cc.withQuotation(text, cc.lineID())
 
 	switch {
 	case posted:
-		return Answer{Posted: true, Chat: chat}
+		return Response{Posted: true, Chat: chat}
 	case obj == nil:
 		return cc.post(text)
 	case obj.holdReason == "":
@@ -83,12 +83,12 @@ func (cc *commandContext) sendToPatron(text string) Answer {
 
 // post proposes a chat line. If the desk refuses it, the text is held. The hold has no idempotency
 // key, because the refused command has consumed the stanza's key.
-func (cc *commandContext) post(text string) Answer {
-	chat := cc.in.Place.Chat
+func (cc *commandContext) post(text string) Response {
+	chat := cc.in.Conversation.Chat
 	result, refused := cc.propose(cc.postCommand(chat, text), cc.in.Key)
 	switch {
 	case refused == nil:
-		return Answer{Posted: true, Chat: result.Chat, Reply: result}
+		return Response{Posted: true, Chat: result.Chat, Reply: result}
 	case isKeyConflict(refused):
 		return cc.explainRefusal(refused, attempt{})
 	}
@@ -100,14 +100,14 @@ func (cc *commandContext) post(text string) Answer {
 }
 
 func (cc *commandContext) holdCommand(text, why string) *desk.HoldText {
-	return &desk.HoldText{Chat: cc.in.Place.Chat, ID: cc.lineID(), Text: text, Why: why}
+	return &desk.HoldText{Chat: cc.in.Conversation.Chat, ID: cc.lineID(), Text: text, Why: why}
 }
 
 // lineID returns the stanza ID, truncated for storage in a chat line.
 func (cc *commandContext) lineID() string { return desk.CutBytes(cc.in.ID, 256) }
 
 // withUnsent adds the unsent text to an answer and, if it is held, a step that sends it anyway.
-func (cc *commandContext) withUnsent(a Answer, text, label string) Answer {
+func (cc *commandContext) withUnsent(a Response, text, label string) Response {
 	if a.Posted || a.Refused != nil {
 		return a
 	}
@@ -115,12 +115,12 @@ func (cc *commandContext) withUnsent(a Answer, text, label string) Answer {
 	if !a.Held {
 		return a
 	}
-	return a.withSteps(Step{Label: label, Command: "!send"})
+	return a.withSteps(NextStep{Label: label, Command: "!send"})
 }
 
 // hold stores text for a later !send and answers with sentence.
-func (cc *commandContext) hold(text, why, sentence string) Answer {
-	a := Answer{Chat: cc.in.Place.Chat, Text: sentence}
+func (cc *commandContext) hold(text, why, sentence string) Response {
+	a := Response{Chat: cc.in.Conversation.Chat, Text: sentence}
 	if len(text) > maxHeldBytes {
 		a.Text += " It is too long to keep here, so please keep a copy."
 		return a
@@ -190,11 +190,11 @@ func tooLongReason(text string) string {
 }
 
 // uploadSteps suggests sending an overlong text as a file, if uploads are enabled.
-func (cc *commandContext) uploadSteps(chat uint64) []Step {
+func (cc *commandContext) uploadSteps(chat uint64) []NextStep {
 	if cc.opts.Files == nil {
 		return nil
 	}
-	return []Step{cc.step("Send it to the patron as a file", "upload", chat)}
+	return []NextStep{cc.step("Send it to the patron as a file", "upload", chat)}
 }
 
 func heldFields(s *formView) []Field {
@@ -205,7 +205,7 @@ func heldFields(s *formView) []Field {
 }
 
 // sendHeld sends the current held text to the patron, or an earlier one by its number.
-func sendHeld(cc *commandContext, inv invocation) Answer {
+func sendHeld(cc *commandContext, inv invocation) Response {
 	n, _ := parseHeldNumber(inv.args) // 0 without arguments; parseTarget rejects any others
 	if n == 0 && !inv.fromForm && cc.browsedSinceHold(inv.chat) {
 		cc.displaceHeld(inv.chat)
@@ -225,24 +225,24 @@ func sendHeld(cc *commandContext, inv invocation) Answer {
 		return cc.answerf("That has already been sent.")
 	}
 
-	answer, ok := cc.try(inv, x, notSent)
+	response, ok := cc.try(inv, x, notSent)
 	switch {
 	case ok && text == "": // a retransmission
-		return answer.withText("Sent.")
+		return response.withText("Sent.")
 	case ok:
-		cc.waitApplied(answer.Reply)
-		return answer.withText("%s%s", sentText(inline(text, 200)), cc.stillHeldText(inv.chat))
+		cc.waitApplied(response.Reply)
+		return response.withText("%s%s", sentText(inline(text, 200)), cc.stillHeldText(inv.chat))
 	case held == nil && n == 0 && len(cc.earlierHeld(inv.chat)) > 0:
-		return cc.withEarlierHeld(answer.withText("Not sent: no message is waiting for a plain !send."), inv.chat)
+		return cc.withEarlierHeld(response.withText("Not sent: no message is waiting for a plain !send."), inv.chat)
 	case held == nil && slices.Contains(cc.chatsWithHeldText(), inv.chat):
 		cc.displaceHeld(inv.chat)
-		return cc.withEarlierHeld(answer.withText("Not sent: no held message had that number."), inv.chat)
+		return cc.withEarlierHeld(response.withText("Not sent: no held message had that number."), inv.chat)
 	case held == nil && len(cc.earlierHeld(inv.chat)) > 0:
-		return cc.withEarlierHeld(answer.withText("Not sent: that message is no longer held."), inv.chat)
-	case answer.Refused != nil && answer.Refused.Code != desk.NotFound && text != "":
-		return cc.explainRefusal(answer.Refused, attempt{chat: inv.chat, command: inv.cmd.name, text: text})
+		return cc.withEarlierHeld(response.withText("Not sent: that message is no longer held."), inv.chat)
+	case response.Refused != nil && response.Refused.Code != desk.NotFound && text != "":
+		return cc.explainRefusal(response.Refused, attempt{chat: inv.chat, command: inv.cmd.name, text: text})
 	}
-	return answer
+	return response
 }
 
 // sendHeldCommand returns the command that sends the held text. SendHeld clears the held text, but

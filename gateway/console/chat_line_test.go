@@ -15,7 +15,7 @@ import (
 	"refdesk/cluster/lib/testenv"
 )
 
-func handle(t *testing.T, c *Console, in Input) Answer {
+func handle(t *testing.T, c *Console, in Input) Response {
 	t.Helper()
 	a, err := c.Handle(context.Background(), in)
 	if err != nil {
@@ -109,7 +109,7 @@ func TestUnknownOutcomeIsError(t *testing.T) {
 		refusal := &desk.Error{Code: code}
 		s.Refuse(refusal)
 		for _, body := range []string{"hello", "!foo", "!close renewals", "!note x", "!send", "!1 x"} {
-			if a, err := c.Handle(context.Background(), chatInput("sally", body, 1)); !errors.Is(err, refusal) || !cmp.Equal(a, Answer{}) {
+			if a, err := c.Handle(context.Background(), chatInput("sally", body, 1)); !errors.Is(err, refusal) || !cmp.Equal(a, Response{}) {
 				t.Errorf("%s: got %+v, %v, want an empty answer and %v", body, a, err, refusal)
 			}
 		}
@@ -144,7 +144,7 @@ func TestOutsiderHasNoChatAccess(t *testing.T) {
 		}
 	}
 
-	if c.Commands(context.Background(), staff("nobody"), Place{}) != nil {
+	if c.Commands(context.Background(), staff("nobody"), Conversation{}) != nil {
 		t.Error("commands are offered")
 	}
 	if got := s.staffTexts(1); len(got) > 0 {
@@ -181,12 +181,12 @@ func TestLongBodiesAreReadInTime(t *testing.T) {
 
 // refusalText returns the explanation shown when the desk refuses the input with err.
 func refusalText(r desk.Reader, err *desk.Error, in Input, now desk.Time) string {
-	d := attempt{me: in.Actor.ID, place: in.Place, chat: in.Place.Chat}
+	d := attempt{me: in.Actor.ID, place: in.Conversation, chat: in.Conversation.Chat}
 	if p := newGrammar(commands).parse(in.Body, false, in.Reply); p.kind == kindText {
 		d.text = p.text
 	}
 	text, next := d.explain(r, err, now)
-	return Answer{Text: text, Unsent: d.text, Next: next}.Written()
+	return Response{Text: text, Unsent: d.text, Next: next}.Written()
 }
 
 func TestRefusalQuotesUnsentText(t *testing.T) {

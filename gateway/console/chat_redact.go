@@ -123,7 +123,7 @@ func (last lastMessages) choices(
 
 // redactChat permanently removes a word or a line from a chat. "last" needs no confirmation only if
 // the newest line is the sender's own, because the patron may have just written another.
-func redactChat(cc *commandContext, inv invocation) Answer {
+func redactChat(cc *commandContext, inv invocation) Response {
 	if a, asked := cc.askAboutListNumber(inv); asked {
 		return a
 	}
@@ -147,8 +147,8 @@ func redactChat(cc *commandContext, inv invocation) Answer {
 		return cc.redactLast(inv)
 	}
 
-	return cc.redactWord(inv, what, func(word string) Answer {
-		return cc.warnIfEmailed(inv.chat, func() Answer {
+	return cc.redactWord(inv, what, func(word string) Response {
+		return cc.warnIfEmailed(inv.chat, func() Response {
 			return cc.do(inv, &desk.RedactChatMessage{Chat: inv.chat, Word: word, WholeWords: !inv.confirmed.InWords}, "Not redacted").
 				withText("Redacted everywhere it appeared in chat %d.", inv.chat)
 		})
@@ -157,7 +157,7 @@ func redactChat(cc *commandContext, inv invocation) Answer {
 
 // warnIfEmailed calls change, and adds a warning to its answer if it altered a line that had
 // already been emailed.
-func (cc *commandContext) warnIfEmailed(chat uint64, change func() Answer) Answer {
+func (cc *commandContext) warnIfEmailed(chat uint64, change func() Response) Response {
 	to := find(cc, func(r desk.Reader) (map[uint64][]string, error) { return r.MailedTo(chat) })
 	if len(to) == 0 {
 		return change()
@@ -184,7 +184,7 @@ func alreadyEmailedText(to []string) string {
 }
 
 // redactLast redacts the sender's last line, or asks which line is meant if there is a newer one.
-func (cc *commandContext) redactLast(inv invocation) Answer {
+func (cc *commandContext) redactLast(inv invocation) Response {
 	chat, recent := cc.recentMessages(inv.chat, 200)
 	if chat == nil {
 		return cc.notFound(inv)
@@ -224,13 +224,13 @@ func (cc *commandContext) heldSince(inv invocation, at desk.Time) bool {
 	}) != nil
 }
 
-func (cc *commandContext) redactMessage(inv invocation, line uint64, which string) Answer {
+func (cc *commandContext) redactMessage(inv invocation, line uint64, which string) Response {
 	removed := ""
 	if cc.opts.Address != nil { // a page shows the change itself
 		removed = removedText(cc.messageChoices(cc.recentMessages(inv.chat, redactEntries)), strconv.FormatUint(line, 10))
 	}
 
-	return cc.warnIfEmailed(inv.chat, func() Answer {
+	return cc.warnIfEmailed(inv.chat, func() Response {
 		a := cc.do(inv, &desk.RedactChatMessage{Chat: inv.chat, MessageNumber: line}, "Not redacted").
 			withText("%s was redacted from chat %d.%s", which, inv.chat, removed)
 		return cc.warnIfProposalDeleted(a, a.Reply)
@@ -238,7 +238,7 @@ func (cc *commandContext) redactMessage(inv invocation, line uint64, which strin
 }
 
 // warnIfProposalDeleted adds a warning to a if removing a line also deleted an FAQ proposal.
-func (cc *commandContext) warnIfProposalDeleted(a Answer, result desk.Result) Answer {
+func (cc *commandContext) warnIfProposalDeleted(a Response, result desk.Result) Response {
 	if result.Value != desk.ResultProposalDeleted {
 		return a
 	}
@@ -258,9 +258,9 @@ func (cc *commandContext) warnIfProposalDeleted(a Answer, result desk.Result) An
 // removableMessages returns an option for each of the lines that can be removed, newest first.
 func removableMessages(r desk.Reader, chat *desk.Chat, messages []*desk.ChatMessage, now desk.Time, describe func(*desk.ChatMessage) string) (out []Option) {
 	for _, m := range slices.Backward(messages) {
-		whose := "From " + speaker(chat, m, Names(r))
+		whose := "From " + speaker(chat, m, PublicNames(r))
 		if m.Kind == desk.NoteMessage {
-			whose = "Note by " + inline(Names(r)(m.By), 40)
+			whose = "Note by " + inline(PublicNames(r)(m.By), 40)
 		}
 		if r.Removable(m) {
 			out = append(out, messageOption(whose, m, now, describe))
@@ -270,7 +270,7 @@ func removableMessages(r desk.Reader, chat *desk.Chat, messages []*desk.ChatMess
 }
 
 // askWhichMessage lists a chat's latest messages and files.
-func (cc *commandContext) askWhichMessage(inv invocation) Answer {
+func (cc *commandContext) askWhichMessage(inv invocation) Response {
 	chat, recent := cc.recentMessages(inv.chat, redactEntries)
 	if chat == nil {
 		return cc.notFound(inv)

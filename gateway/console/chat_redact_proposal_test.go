@@ -38,9 +38,9 @@ func TestRemovingMessageReportsDeletedProposal(t *testing.T) {
 				t.Fatal(err)
 			}
 
-			var got Answer
+			var got Response
 			c := New(s, s.Now, Options{})
-			in := Input{Actor: nils, Place: Place{Chat: 1}}
+			in := Input{Actor: nils, Conversation: Conversation{Chat: 1}}
 			if tc.retract {
 				got, err = c.Retract(t.Context(), in, "m1")
 			} else {

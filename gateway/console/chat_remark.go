@@ -14,7 +14,7 @@ import (
 // isRemarkToColleague reports whether text, typed in a chat, starts by addressing a colleague of the
 // chat's department by name. It leaves the name of another of the sender's patrons to wrongPatronWarning.
 func (cc *commandContext) isRemarkToColleague(text string) bool {
-	if cc.in.Place.Chat == 0 {
+	if cc.in.Conversation.Chat == 0 {
 		return false
 	}
 
@@ -23,7 +23,7 @@ func (cc *commandContext) isRemarkToColleague(text string) bool {
 		return false
 	}
 
-	chat, d := cc.chat(cc.in.Place.Chat)
+	chat, d := cc.chat(cc.in.Conversation.Chat)
 	me := cc.sender()
 	if chat == nil || d == nil || me == nil {
 		return false

@@ -111,7 +111,7 @@ func (cc *commandContext) isFromEarlierChat(target ReplyTarget) bool {
 
 // chatLines returns the lines of the chat in which the input was typed, if any.
 func (cc *commandContext) chatLines() []*desk.ChatMessage {
-	return find(cc, func(r desk.Reader) ([]*desk.ChatMessage, error) { return r.ChatMessages(cc.in.Place.Chat, 0, 0) })
+	return find(cc, func(r desk.Reader) ([]*desk.ChatMessage, error) { return r.ChatMessages(cc.in.Conversation.Chat, 0, 0) })
 }
 
 // maxReplyEntries is how many of a ticket's newest entries are searched for a reply's target.
@@ -119,7 +119,7 @@ const maxReplyEntries = 200
 
 // isTicketNote reports whether the event seq added a note to the current ticket.
 func (cc *commandContext) isTicketNote(seq uint64) bool {
-	ticket, _ := cc.ticket(cc.in.Place.Ticket)
+	ticket, _ := cc.ticket(cc.in.Conversation.Ticket)
 	if ticket == nil || seq == 0 {
 		return false
 	}

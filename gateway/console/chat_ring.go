@@ -27,7 +27,7 @@ type Ring struct {
 
 // ReadRing returns a chat's ring for the account me.
 func ReadRing(r desk.Reader, me string, chat *desk.Chat, now desk.Time) (Ring, error) {
-	ring := Ring{Chat: chat, Department: departmentLabel(r, me, chat.Department), WasWith: Names(r)(chat.ReleasedBy), Now: now}
+	ring := Ring{Chat: chat, Department: departmentLabel(r, me, chat.Department), WasWith: PublicNames(r)(chat.ReleasedBy), Now: now}
 	if chat.ReleasedBy == me {
 		ring.WasWith = "you"
 	}
@@ -43,7 +43,7 @@ func ReadRing(r desk.Reader, me string, chat *desk.Chat, now desk.Time) (Ring, e
 func (x Ring) Written() string {
 	if details := x.details(); details != "" {
 		if x.Department == "" {
-			details = wording.Capital(details)
+			details = wording.Capitalize(details)
 		}
 		return fmt.Sprintf("%s\n%s: reply %d to claim", x.question(), details, x.Chat.Number)
 	}
@@ -78,7 +78,7 @@ func (x Ring) question() string {
 func (x Ring) details() string {
 	fields := []string{inline(x.Department, 40)}
 	if wait := x.Now.Sub(x.Chat.Since); wait >= minShownWait {
-		fields = append(fields, "waiting "+wording.Roughly(wait))
+		fields = append(fields, "waiting "+wording.ShortDuration(wait))
 	}
 	if x.WasWith != "" {
 		fields = append(fields, "was with "+inlineName(x.WasWith))
@@ -99,12 +99,14 @@ func pageField(chat *desk.Chat) string {
 	}
 }
 
-// Taken returns the correction (XEP-0308) for a ring after the chat is claimed. It also reads well
+// RingClaimedText returns the correction (XEP-0308) for a ring after the chat is claimed. It also reads well
 // as a separate message, which is how clients without corrections show it.
-func Taken(number uint64, by string) string {
+func RingClaimedText(number uint64, by string) string {
 	return fmt.Sprintf("Chat %d has been answered by %s.", number, inline(cmp.Or(by, "a colleague"), 40))
 }
 
-// GaveUp returns the correction for a ring after the chat is missed. A separate message reports the
+// RingMissedText returns the correction for a ring after the chat is missed. A separate message reports the
 // outcome.
-func GaveUp(number uint64) string { return fmt.Sprintf("Chat %d is no longer waiting.", number) }
+func RingMissedText(number uint64) string {
+	return fmt.Sprintf("Chat %d is no longer waiting.", number)
+}

@@ -72,23 +72,23 @@ func Intro(r desk.Reader, me string, chat *desk.Chat, hint string, messages []*d
 	if hint != "" {
 		out = append(out, hint)
 	}
-	return strings.Join(append(out, introTranscript(chat, messages, Names(r))...), "\n")
+	return strings.Join(append(out, introTranscript(chat, messages, PublicNames(r))...), "\n")
 }
 
 // introHeading returns the lines of an Intro that describe the chat.
 func introHeading(chat *desk.Chat, dept *desk.Department, deptLabel string, now desk.Time) []string {
-	age := "waited " + wording.Roughly(chat.ClaimedAt.Sub(chat.Since))
+	age := "waited " + wording.ShortDuration(chat.ClaimedAt.Sub(chat.Since))
 	if chat.MissedAt != 0 {
-		age = "missed " + wording.Roughly(now.Sub(chat.MissedAt)) + " ago"
+		age = "missed " + wording.ShortDuration(now.Sub(chat.MissedAt)) + " ago"
 	} else if chat.Answered || chat.ClaimedAt < chat.Since {
-		age = "open for " + wording.Roughly(now.Sub(chat.Opened))
+		age = "open for " + wording.ShortDuration(now.Sub(chat.Opened))
 	}
 
 	out := []string{"Chat " + joinFields(chatTitle(chat, deptLabel), age, pageField(chat))}
 	if chat.Email != "" {
 		out = append(out, addressWithStatus(chat.Email, chat.Verified))
 	}
-	if notice := wording.NotKept(chat, dept); notice != "" {
+	if notice := wording.ChatDeletionNotice(chat, dept); notice != "" {
 		out = append(out, notice)
 	}
 	if len(chat.Tags) > 0 {
@@ -167,7 +167,7 @@ func speaker(chat *desk.Chat, m *desk.ChatMessage, name func(account string) str
 // patronLabel returns the name that starts a patron's message or ring. A name that could pass for the
 // desk, for one of its warnings or for markup is replaced.
 func patronLabel(chat *desk.Chat) string {
-	name := inlineName(Unmarked(chat.Name))
+	name := inlineName(StripDeskPrefix(chat.Name))
 	word, _ := cutWord(name)
 	first, _ := utf8.DecodeRuneInString(name)
 	_, isDesk := cutDeskPrefix("[" + plainWord(word) + "]")
@@ -206,7 +206,7 @@ func formatTags(tags []string) string { return wording.List(mapSlice(tags, wordi
 
 // patronName returns the patron's display name, or "Guest".
 func patronName(chat *desk.Chat) string {
-	return cmp.Or(wording.Cut(wording.OneLine(chat.Name), 40), "Guest")
+	return cmp.Or(wording.Truncate(wording.OneLine(chat.Name), 40), "Guest")
 }
 
 // patronInSentence is like patronName, but falls back to "the patron".

@@ -35,7 +35,7 @@ func TestUntrustedTextStaysOnOneLine(t *testing.T) {
 			t.Fatalf("got %q, want one quotation, and then how to claim", ring.Written())
 		}
 
-		names := []string{RosterName(chat, d, "", strings.ToUpper), Taken(42, hostileText().Draw(t, "by"))}
+		names := []string{RosterName(chat, d, "", strings.ToUpper), RingClaimedText(42, hostileText().Draw(t, "by"))}
 		for _, line := range names {
 			if !strings.HasPrefix(strings.TrimPrefix(line, "Chat "), "42 ") {
 				t.Fatalf("got %q, want it to start with the chat number", line)
@@ -138,10 +138,10 @@ Note (Ben): upset
 }
 
 func TestTaken(t *testing.T) {
-	if got, want := Taken(42, "Sally"), "Chat 42 has been answered by Sally."; got != want {
+	if got, want := RingClaimedText(42, "Sally"), "Chat 42 has been answered by Sally."; got != want {
 		t.Errorf("Taken() = %q, want %q", got, want)
 	}
-	if got, want := Taken(42, ""), "Chat 42 has been answered by a colleague."; got != want {
+	if got, want := RingClaimedText(42, ""), "Chat 42 has been answered by a colleague."; got != want {
 		t.Errorf("Taken() = %q, want %q", got, want)
 	}
 }

@@ -7,7 +7,7 @@ import (
 	"refdesk/gateway/wording"
 )
 
-func transferChat(cc *commandContext, inv invocation) Answer {
+func transferChat(cc *commandContext, inv invocation) Response {
 	if inv.items == nil && inv.args == "" {
 		return cc.listRecipients(inv)
 	}
@@ -18,16 +18,16 @@ func transferChat(cc *commandContext, inv invocation) Answer {
 	switch {
 	case m.dept != nil:
 		x.Department = m.dept.ID
-		answer := cc.do(inv, x, "Not transferred").
+		response := cc.do(inv, x, "Not transferred").
 			withText("Chat %d was transferred to the %s queue.", inv.chat, s.departmentName(x.Department))
-		return cc.withMentions(answer, x.Why)
+		return cc.withMentions(response, x.Why)
 	case m.staff != nil && m.staff.Account == cc.me():
 		return cc.refusef("Not transferred", "you can't transfer chat %d to yourself.", inv.chat)
 	case m.staff != nil:
 		x.To = m.staff.Account
-		answer := cc.do(inv, x, "Not transferred").
+		response := cc.do(inv, x, "Not transferred").
 			withText("Chat %d is offered to %s, and stays yours until they accept.", inv.chat, s.publicName(x.To))
-		return cc.withMentions(answer, x.Why)
+		return cc.withMentions(response, x.Why)
 	case len(m.candidates) > 0:
 		return cc.askForRecipient(s, "transfer", inv.chat, m)
 	}
@@ -40,17 +40,17 @@ func transferChat(cc *commandContext, inv invocation) Answer {
 }
 
 // declineChat leaves an offered chat with its owner, or stops a waiting one from ringing for the sender.
-func declineChat(cc *commandContext, inv invocation) Answer {
+func declineChat(cc *commandContext, inv invocation) Response {
 	if chat, _ := cc.chat(inv.chat); chat != nil && chat.State == desk.Waiting {
-		answer := cc.do(inv, &desk.DeclineRing{Chat: inv.chat}, "Not declined")
-		return answer.withText("Chat %d won't ring for you again.", inv.chat).
+		response := cc.do(inv, &desk.DeclineRing{Chat: inv.chat}, "Not declined")
+		return response.withText("Chat %d won't ring for you again.", inv.chat).
 			withSteps(cc.step("Claim it anyway", "claim", inv.chat))
 	}
 	return cc.do(inv, &desk.DeclineTransfer{Chat: inv.chat}, "Not declined").
 		withText("You have declined chat %d. It stays with your colleague.", inv.chat)
 }
 
-func (cc *commandContext) listRecipients(inv invocation) Answer {
+func (cc *commandContext) listRecipients(inv invocation) Response {
 	l := &numberedList{kind: recipientList, target: inv.chat}
 	for _, o := range cc.snapshot().transferOptions(inv.chat) {
 		l.entries = append(l.entries, listEntry{label: o.Label, command: "transfer", value: o.Value})

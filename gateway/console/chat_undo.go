@@ -15,7 +15,7 @@ func mayUndo(chat *desk.Chat, me string) bool {
 
 // undoChat undoes the sender's last tag, release, close or dismissal, or cancels an email reply that
 // is still waiting to be sent.
-func undoChat(cc *commandContext, inv invocation) Answer {
+func undoChat(cc *commandContext, inv invocation) Response {
 	if isUndoDraft(inv) {
 		return cc.discardDraft(inv)
 	}
@@ -43,12 +43,12 @@ func undoChat(cc *commandContext, inv invocation) Answer {
 		return cc.undoSendInChat(inv, held)
 	}
 
-	answer, ok := cc.try(inv, &desk.UndoChat{Chat: inv.chat}, "Not undone")
+	response, ok := cc.try(inv, &desk.UndoChat{Chat: inv.chat}, "Not undone")
 	if !ok {
 		if !inv.fromForm && cc.mayMeanLastMessage(inv.chat) {
-			return answer.withSteps(cc.step("Remove your last message or note for good", "redact", inv.chat).withArgs("last"))
+			return response.withSteps(cc.step("Remove your last message or note for good", "redact", inv.chat).withArgs("last"))
 		}
-		return answer
+		return response
 	}
 
 	untagged := ""
@@ -56,20 +56,20 @@ func undoChat(cc *commandContext, inv invocation) Answer {
 		untagged = " It is no longer tagged " + formatTags(undo.Tags) + "."
 	}
 
-	switch answer.Reply.Value {
+	switch response.Reply.Value {
 	case desk.ResultRelease:
-		return answer.withText("Chat %d is yours again.%s", inv.chat, cc.chatAddressHint(answer.Reply))
+		return response.withText("Chat %d is yours again.%s", inv.chat, cc.chatAddressHint(response.Reply))
 	case desk.ResultAnswer:
-		return answer.withText("Your answer was not sent.").withSteps(cc.step(sendAnyway, "send", inv.chat))
+		return response.withText("Your answer was not sent.").withSteps(cc.step(sendAnyway, "send", inv.chat))
 	case desk.ResultWrapUp:
-		return answer.withText("Chat %d is no longer marked as answered.%s", inv.chat, untagged)
+		return response.withText("Chat %d is no longer marked as answered.%s", inv.chat, untagged)
 	case desk.ResultDismiss:
-		return answer.withText("Chat %d is back under Missed chats.", inv.chat)
+		return response.withText("Chat %d is back under Missed chats.", inv.chat)
 	case desk.ResultClose:
-		return answer.withText("Chat %d is open again and assigned to you.%s%s", inv.chat, untagged, cc.chatAddressHint(answer.Reply))
+		return response.withText("Chat %d is open again and assigned to you.%s%s", inv.chat, untagged, cc.chatAddressHint(response.Reply))
 	}
 
-	return answer.withText("The last tags were removed from chat %d.", inv.chat)
+	return response.withText("The last tags were removed from chat %d.", inv.chat)
 }
 
 // mayMeanLastMessage reports whether the sender has written in a chat, and has not passed it on since.

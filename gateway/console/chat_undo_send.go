@@ -70,14 +70,14 @@ func firstCopy(e *desk.TicketEntry) desk.EntryRef {
 }
 
 // withUndoSend offers to cancel the held emails of a chat's ticket, if there are any.
-func (cc *commandContext) withUndoSend(a Answer, chat uint64) Answer {
+func (cc *commandContext) withUndoSend(a Response, chat uint64) Response {
 	if len(cc.heldEmails(chat)) == 0 {
 		return a
 	}
 	return a.withSteps(cc.undoSendStep(chat))
 }
 
-func (cc *commandContext) undoSendStep(chat uint64) Step {
+func (cc *commandContext) undoSendStep(chat uint64) NextStep {
 	return cc.step("Undo send", "undo", chat).withArgs("send")
 }
 
@@ -96,7 +96,7 @@ func (cc *commandContext) redirection(chat, entries uint64) desk.Redirection {
 
 // withRedirectNotice says what correcting a chat's address did to its ticket's replies. before is the
 // ticket's number of entries until then.
-func (cc *commandContext) withRedirectNotice(a Answer, chat uint64, address string, before uint64) Answer {
+func (cc *commandContext) withRedirectNotice(a Response, chat uint64, address string, before uint64) Response {
 	if c, _ := cc.chat(chat); c != nil && get(cc, func(r desk.Reader) bool { return r.TicketHasOtherAddress(c) }) {
 		if len(cc.ticketEntriesOf(chat)) == 0 { // the sender cannot read the ticket
 			a.Text += " The ticket keeps its own address: ask a colleague to change it there."
@@ -127,8 +127,8 @@ func (cc *commandContext) withRedirectNotice(a Answer, chat uint64, address stri
 }
 
 // undoSendInChat cancels the emails that heldEmails returned.
-func (cc *commandContext) undoSendInChat(inv invocation, held []*desk.TicketEntry) Answer {
-	answer := cc.answerf(noEmailToUndo)
+func (cc *commandContext) undoSendInChat(inv invocation, held []*desk.TicketEntry) Response {
+	response := cc.answerf(noEmailToUndo)
 	var shared, drafted, detail string
 	for _, e := range held {
 		result, err := cc.ticketOps().UnsendStep(cc.ctx, fmt.Sprint("undo-", e.Seq), e.Ticket, e.N)
@@ -145,15 +145,15 @@ func (cc *commandContext) undoSendInChat(inv invocation, held []*desk.TicketEntr
 		if result.Value != desk.UndonePartly {
 			detail = wording.UndoneDetail(result)
 		}
-		answer.Reply = result
-		answer.Text = "Sending cancelled." + shared + drafted + detail
+		response.Reply = result
+		response.Text = "Sending cancelled." + shared + drafted + detail
 	}
 
 	if drafted != "" {
-		cc.waitApplied(answer.Reply)
+		cc.waitApplied(response.Reply)
 		if cc.opts.TicketAddress == nil && cc.earlierTicket(inv.chat).undone != nil { // XMPP users edit it in the ticket
-			answer = answer.withSteps(cc.formStep("Edit reply or address", "ticket", inv.chat, "EMAIL"))
+			response = response.withSteps(cc.formStep("Edit reply or address", "ticket", inv.chat, "EMAIL"))
 		}
 	}
-	return answer
+	return response
 }

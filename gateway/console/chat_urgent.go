@@ -11,16 +11,16 @@ import (
 )
 
 // markUrgent calls for help in a chat, or lists the urgent ones.
-func markUrgent(cc *commandContext, inv invocation) Answer {
+func markUrgent(cc *commandContext, inv invocation) Response {
 	if inv.chat == 0 {
 		return listUrgent(cc)
 	}
-	answer := cc.do(inv, &desk.MarkUrgent{Chat: inv.chat, Why: wording.OneLine(inv.args)}, "Not called")
-	cc.waitApplied(answer.Reply)
+	response := cc.do(inv, &desk.MarkUrgent{Chat: inv.chat, Why: wording.OneLine(inv.args)}, "Not called")
+	cc.waitApplied(response.Reply)
 	c := find(cc, func(r desk.Reader) (desk.HelpCall, error) { return r.HelpCall(inv.chat) })
-	answer = answer.withText("%s stay with the patron. If there is danger now, call the emergency services.",
+	response = response.withText("%s stay with the patron. If there is danger now, call the emergency services.",
 		callStartedText(c, cc.snapshot().nameOrYou))
-	return cc.withMentions(answer, inv.args)
+	return cc.withMentions(response, inv.args)
 }
 
 // callStartedText describes whom a new call for help is addressed to. It ends mid-sentence, for
@@ -43,7 +43,7 @@ func callStartedText(c desk.HelpCall, name func(account string) string) string {
 }
 
 // listUrgent lists the urgent chats for which the sender is a safeguarding contact.
-func listUrgent(cc *commandContext) Answer {
+func listUrgent(cc *commandContext) Response {
 	var urgent []*desk.UrgentChat
 	var lines []string
 	var isContact bool

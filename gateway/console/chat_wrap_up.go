@@ -40,7 +40,7 @@ func (s *snapshot) label(cmd *command) string {
 }
 
 // listWrapUps lists the sender's chats to wrap up, with their questions.
-func listWrapUps(cc *commandContext, _ invocation) Answer {
+func listWrapUps(cc *commandContext, _ invocation) Response {
 	s := cc.snapshot()
 	chats := get(cc, func(r desk.Reader) []*desk.Chat { return r.ChatsToWrapUp(s.me) })
 	if len(chats) == 0 {
@@ -64,19 +64,19 @@ func listWrapUps(cc *commandContext, _ invocation) Answer {
 }
 
 // wrapUpSteps returns the commands that settle a chat to wrap up.
-func (cc *commandContext) wrapUpSteps(chat *desk.Chat) []Step {
+func (cc *commandContext) wrapUpSteps(chat *desk.Chat) []NextStep {
 	n := chat.Number
 	if chat.FollowUp != desk.InWrapUp {
-		return []Step{cc.formStep(fmt.Sprintf("Tag chat %d", n), "tag", n, "TAG")}
+		return []NextStep{cc.formStep(fmt.Sprintf("Tag chat %d", n), "tag", n, "TAG")}
 	}
-	return []Step{
+	return []NextStep{
 		cc.formStep(fmt.Sprintf("Mark chat %d as answered", n), "close", n, "TAG"),
 		cc.step("Follow it up", "followup", n),
 	}
 }
 
 // answeredAnswer confirms that !close or !tag has marked an ended chat as answered.
-func (cc *commandContext) answeredAnswer(a Answer, tags []string) Answer {
+func (cc *commandContext) answeredAnswer(a Response, tags []string) Response {
 	a.Text = fmt.Sprintf("Chat %d is marked as answered.", a.Chat)
 	if len(tags) > 0 {
 		a.Text = fmt.Sprintf("Chat %d is marked as answered and tagged %s.", a.Chat, formatTags(tags))
@@ -85,23 +85,23 @@ func (cc *commandContext) answeredAnswer(a Answer, tags []string) Answer {
 }
 
 // followUpChat records that a chat to wrap up still needs an answer.
-func followUpChat(cc *commandContext, inv invocation, target *taggable) Answer {
-	found, answer := cc.parseTagArgs(inv, target)
+func followUpChat(cc *commandContext, inv invocation, target *taggable) Response {
+	found, response := cc.parseTagArgs(inv, target)
 	if found == nil {
-		return answer
+		return response
 	}
 
-	answer = cc.do(inv, &desk.FollowUpChat{Chat: inv.chat, Tags: found.tags}, notDone)
-	if ticket := answer.Reply.Ticket; ticket != 0 {
-		return answer.withText("Chat %d continues in ticket %d, which needs a reply.%s",
+	response = cc.do(inv, &desk.FollowUpChat{Chat: inv.chat, Tags: found.tags}, notDone)
+	if ticket := response.Reply.Ticket; ticket != 0 {
+		return response.withText("Chat %d continues in ticket %d, which needs a reply.%s",
 			inv.chat, ticket, cc.ticketAddressHint(ticket))
 	}
 
-	answer.Text = fmt.Sprintf("Chat %d is listed under Missed chats until it is followed up.", inv.chat)
+	response.Text = fmt.Sprintf("Chat %d is listed under Missed chats until it is followed up.", inv.chat)
 	if chat, _ := cc.chat(inv.chat); chat != nil && chat.Email != "" && cc.canOpenTicket(chat) {
 		create := cc.step("Create a ticket", "ticket", inv.chat)
 		create.Form = "ticket"
-		return answer.withSteps(create)
+		return response.withSteps(create)
 	}
-	return answer.withSteps(cc.typedEmailSteps(inv.chat)...)
+	return response.withSteps(cc.typedEmailSteps(inv.chat)...)
 }

@@ -70,10 +70,10 @@ type command struct {
 
 	// The chats that the command applies to. At the bot, the number may be omitted if implied
 	// matches exactly one chat.
-	appliesTo  func(chat *desk.Chat, me string) bool        // nil: every chat
-	implied    func(chat *desk.Chat, me string) bool        // nil: none
-	onNoTarget func(cc *commandContext, s *snapshot) Answer // nil: a generic answer
-	sendsHeld  bool                                         // offered only while a text is held
+	appliesTo  func(chat *desk.Chat, me string) bool          // nil: every chat
+	implied    func(chat *desk.Chat, me string) bool          // nil: none
+	onNoTarget func(cc *commandContext, s *snapshot) Response // nil: a generic answer
+	sendsHeld  bool                                           // offered only while a text is held
 
 	// offeredIn hides the command from lists and menus unless the chat's department, which may be
 	// nil, has the fields that it needs.
@@ -91,7 +91,7 @@ type command struct {
 	// is nil, the text field becomes the argument.
 	readForm func(inv *invocation, v formValues) (problem string)
 
-	run    func(cc *commandContext, inv invocation) Answer // nil for ticket-only commands
+	run    func(cc *commandContext, inv invocation) Response // nil for ticket-only commands
 	ticket ticketCommand
 }
 
@@ -102,7 +102,7 @@ type ticketCommand struct {
 	appliesTo func(ticket *desk.Ticket, me string) bool
 	offeredIn func(d *desk.Department) bool
 	fields    func(s *formView) []Field // overrides command.fields
-	run       func(cc *commandContext, inv invocation) Answer
+	run       func(cc *commandContext, inv invocation) Response
 }
 
 // id returns the command's stable identifier, used as its XEP-0050 node and in the web UI's URLs
@@ -128,26 +128,26 @@ func (cmd *command) needsTypedArgs() bool { return cmd.freeText || cmd.needsArgs
 func (cmd *command) isForceVariant() bool { return cmd.hidden && strings.HasSuffix(cmd.name, "!") }
 
 // runFunc executes a staff command.
-type runFunc = func(*commandContext, invocation) Answer
+type runFunc = func(*commandContext, invocation) Response
 
 // simpleRun returns a runFunc that proposes one desk command and answers with sentence, in which
 // $number expands to the chat or ticket number and $there to chatAddressHint. failure is as for do.
 func simpleRun(failure, sentence string, build func(inv invocation) desk.Command) runFunc {
-	return func(cc *commandContext, inv invocation) Answer {
-		answer := cc.do(inv, build(inv), failure)
-		answer.Text = os.Expand(sentence, func(word string) string {
+	return func(cc *commandContext, inv invocation) Response {
+		response := cc.do(inv, build(inv), failure)
+		response.Text = os.Expand(sentence, func(word string) string {
 			if word == "there" {
-				return cc.chatAddressHint(answer.Reply)
+				return cc.chatAddressHint(response.Reply)
 			}
 			return fmt.Sprint(inv.number())
 		})
-		return answer
+		return response
 	}
 }
 
 // withNextStep wraps run to suggest a follow-up command on success.
 func withNextStep(label, command string, run runFunc) runFunc {
-	return func(cc *commandContext, inv invocation) Answer {
+	return func(cc *commandContext, inv invocation) Response {
 		return run(cc, inv).withSteps(cc.step(label, command, inv.number()))
 	}
 }
@@ -183,9 +183,9 @@ func (inv invocation) attempt(failure string) attempt {
 	return attempt{chat: inv.chat, ticket: inv.ticket, command: inv.cmd.name, failure: failure, retryArgs: inv.typedArgs()}
 }
 
-// newAnswer returns an Answer for the invocation, with empty Text.
-func (inv invocation) newAnswer(result desk.Result) Answer {
-	return Answer{Chat: inv.chat, Ticket: inv.ticket, Command: inv.cmd.name, Reply: result}
+// newAnswer returns a Response for the invocation, with empty Text.
+func (inv invocation) newAnswer(result desk.Result) Response {
+	return Response{Chat: inv.chat, Ticket: inv.ticket, Command: inv.cmd.name, Reply: result}
 }
 
 // chatOrTicket names the target, as in "chat 42".

@@ -26,9 +26,9 @@ func TestEveryCommandIsUsable(t *testing.T) {
 	w.s.mustDo(staff("sally"), &desk.AssignTicket{Ticket: 2, To: "sally"})
 	w.s.mustDo(staff("sally"), &desk.TagTicket{Ticket: 2, Tags: []string{"printing"}})
 	var got *invocation
-	note := func(_ *commandContext, inv invocation) Answer {
+	note := func(_ *commandContext, inv invocation) Response {
 		got = &inv
-		return Answer{Text: "noted"}
+		return Response{Text: "noted"}
 	}
 
 	ranks := map[int]string{}
@@ -40,12 +40,12 @@ func TestEveryCommandIsUsable(t *testing.T) {
 			cmd.appliesTo = func(*desk.Chat, string) bool { return true }
 		}
 
-		places := []Place{{}}
+		places := []Conversation{{}}
 		if cmd.run != nil {
-			cmd.run, places = note, append(places, Place{Chat: 1})
+			cmd.run, places = note, append(places, Conversation{Chat: 1})
 		}
 		if cmd.ticket.run != nil {
-			cmd.ticket.run, places = note, append(places, Place{Ticket: 2})
+			cmd.ticket.run, places = note, append(places, Conversation{Ticket: 2})
 		}
 
 		t.Run(cmd.name, func(t *testing.T) {
@@ -72,7 +72,7 @@ type commandCheck struct {
 	t   *testing.T
 	c   *Console
 	row *command
-	at  Place
+	at  Conversation
 	got **invocation
 }
 
@@ -91,7 +91,7 @@ func (r commandCheck) targetArg() string {
 func (r commandCheck) invoke(body string) *invocation {
 	r.t.Helper()
 	*r.got = nil
-	if a := handle(r.t, r.c, Input{Actor: staff("sally"), Place: r.at, Body: body}); *r.got == nil {
+	if a := handle(r.t, r.c, Input{Actor: staff("sally"), Conversation: r.at, Body: body}); *r.got == nil {
 		r.t.Fatalf("%q at %v doesn't run: %s", body, r.at, a.Text)
 	}
 	return *r.got
@@ -143,7 +143,7 @@ func (r commandCheck) assertFormWorks() {
 		}
 
 		*r.got = nil
-		if a, err := r.c.Submit(context.Background(), Input{Actor: staff("sally"), Place: r.at}, r.row.name, answers); err != nil || *r.got == nil {
+		if a, err := r.c.Submit(context.Background(), Input{Actor: staff("sally"), Conversation: r.at}, r.row.name, answers); err != nil || *r.got == nil {
 			r.t.Fatalf("%v at %v doesn't run: %s, %v", answers, r.at, a.Text, err)
 		}
 
@@ -213,15 +213,15 @@ func TestNothingIsDoneAfterAFailure(t *testing.T) {
 
 	slices.Sort(bodies)
 	for _, body := range slices.Compact(bodies) {
-		for _, at := range []Place{{}, {Chat: 1}, {Ticket: 3}} {
+		for _, at := range []Conversation{{}, {Chat: 1}, {Ticket: 3}} {
 			for n := 0; ; n++ {
 				faulty.left = n
 				faulty.late = nil
-				a, err := c.Handle(t.Context(), Input{Actor: staff("sally"), Place: at, Body: body})
+				a, err := c.Handle(t.Context(), Input{Actor: staff("sally"), Conversation: at, Body: body})
 				if faulty.left >= 0 {
 					break
 				}
-				if err == nil || !cmp.Equal(a, Answer{}) || len(faulty.late) > 0 {
+				if err == nil || !cmp.Equal(a, Response{}) || len(faulty.late) > 0 {
 					t.Errorf("%q at %v, the store fails at call %d: %+v, %v; then proposed: %v", body, at, n, a, err, faulty.late)
 				}
 			}

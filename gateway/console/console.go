@@ -24,12 +24,12 @@ type Options struct {
 	FAQLink       func(slug string) string   // URL of an FAQ's public page, or ""
 	StaffURL      func() string              // base URL of the staff pages
 
-	FAQs      FAQs         // nil disables FAQ search
-	Find      Finder       // nil disables search
-	Answers   Answers      // nil disables suggested answers
-	Files     Files        // nil disables file uploads
-	Directory Directory    // nil disables patron lookup
-	Codes     AddressCodes // nil disables email verification
+	FAQs      FAQs            // nil disables FAQ search
+	Find      Finder          // nil disables search
+	Answers   AnswerSuggester // nil disables suggested answers
+	Files     Files           // nil disables file uploads
+	Directory Directory       // nil disables patron lookup
+	Codes     AddressCodes    // nil disables email verification
 
 	MailStalled func() bool // reports whether no mail account can send; may be nil
 
@@ -103,15 +103,15 @@ func (c *Console) ForPages() *Console {
 
 // Handle parses and executes a message. An error means that the outcome is unknown (no quorum, node
 // stopping, ctx cancelled); the front end should then show nothing and leave the stanza
-// unacknowledged. Refusals are reported in the Answer, not as errors.
-func (c *Console) Handle(ctx context.Context, in Input) (Answer, error) {
+// unacknowledged. Refusals are reported in the Response, not as errors.
+func (c *Console) Handle(ctx context.Context, in Input) (Response, error) {
 	in.Body = normalizeBody(in.Body)
 	cc := c.newContext(ctx, in)
-	if why := cc.resolveSlot(); why != "" && (cc.in.Place.Chat != 0 || (!cc.worksInFreeSlot() && !cc.picksListedChat())) {
+	if why := cc.resolveSlot(); why != "" && (cc.in.Conversation.Chat != 0 || (!cc.worksInFreeSlot() && !cc.picksListedChat())) {
 		return cc.finish(cc.rejectSlotInput(why))
 	}
 
-	if l, ok := c.lists.Peek(listKey{cc.me(), cc.in.Place}); ok && l.kind == heldList {
+	if l, ok := c.lists.Peek(listKey{cc.me(), cc.in.Conversation}); ok && l.kind == heldList {
 		cc.keptOut = l
 		defer cc.dropHeldList()
 	}
@@ -144,8 +144,8 @@ const pasteWindow = 3 * time.Second
 
 // handlePasted holds a pasted line that looks like a command. In a ticket it adds the line to the
 // draft instead, which is safe because a draft needs an explicit !send.
-func (cc *commandContext) handlePasted() Answer {
-	if ticket := cc.in.Place.Ticket; ticket != 0 {
+func (cc *commandContext) handlePasted() Response {
+	if ticket := cc.in.Conversation.Ticket; ticket != 0 {
 		if passage := cc.passageForColleagues(ticket, cc.in.Body); passage != "" {
 			return cc.refuseTypo(ticket, heldForColleague(cc.in.Body, passage))
 		}
@@ -158,7 +158,7 @@ func (cc *commandContext) handlePasted() Answer {
 	}
 
 	text := cc.in.Body
-	if before := cc.heldText(cc.in.Place.Chat); before != nil && cc.now.Sub(before.At) < pasteWindow {
+	if before := cc.heldText(cc.in.Conversation.Chat); before != nil && cc.now.Sub(before.At) < pasteWindow {
 		text = before.Text + "\n" + text
 	}
 
@@ -170,8 +170,8 @@ func (cc *commandContext) handlePasted() Answer {
 var emptyMessage = refusal(notSent, "your message was empty.")
 
 // answer handles a parsed message: it runs a command, or sends, drafts or holds the text.
-func (cc *commandContext) answer(p parsedInput) Answer {
-	inTicket := cc.in.Place.Ticket != 0
+func (cc *commandContext) answer(p parsedInput) Response {
+	inTicket := cc.in.Conversation.Ticket != 0
 	switch p.kind {
 	case kindEmpty:
 		return cc.answerf("%s", emptyMessage)
@@ -182,8 +182,8 @@ func (cc *commandContext) answer(p parsedInput) Answer {
 	case kindNote:
 		return cc.warnOfOtherNumber(invocation{
 			cmd:    cc.grammar.byName["note"],
-			chat:   cc.in.Place.Chat,
-			ticket: cc.in.Place.Ticket,
+			chat:   cc.in.Conversation.Chat,
+			ticket: cc.in.Conversation.Ticket,
 			args:   p.args,
 		}, writeNote)
 	case kindCommand:
@@ -200,9 +200,9 @@ func (cc *commandContext) answer(p parsedInput) Answer {
 	case cc.atBot():
 		return cc.notUnderstood(p)
 	case inTicket && p.kind == kindHeld && !isQuoteOnly(p):
-		return cc.refuseTypo(cc.in.Place.Ticket, p)
+		return cc.refuseTypo(cc.in.Conversation.Ticket, p)
 	case inTicket:
-		return cc.addToDraft(cc.in.Place.Ticket, p.text)
+		return cc.addToDraft(cc.in.Conversation.Ticket, p.text)
 	case p.kind == kindHeld:
 		return cc.holdTypo(p)
 	}

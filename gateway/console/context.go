@@ -53,7 +53,7 @@ func (c *Console) newContext(ctx context.Context, in Input) *commandContext {
 
 // finish returns the answer or the sticky error. If that error is a refusal, finish converts it to
 // an answer.
-func (cc *commandContext) finish(a Answer) (Answer, error) {
+func (cc *commandContext) finish(a Response) (Response, error) {
 	if refused := asRefusal(cc.err); refused != nil {
 		cc.err = nil
 		a = cc.explainRefusal(refused, cc.failed)
@@ -62,7 +62,7 @@ func (cc *commandContext) finish(a Answer) (Answer, error) {
 	a.Next = cc.permittedSteps(a.Next)
 	a = cc.withAdvice(a)
 	if cc.err != nil {
-		return Answer{}, cc.err
+		return Response{}, cc.err
 	}
 	if cmd := cc.grammar.lookup(a.Command); cmd != nil {
 		a.Command = cmd.id()
@@ -75,7 +75,7 @@ func (cc *commandContext) finish(a Answer) (Answer, error) {
 }
 
 // finishInput is finish for something that a person has typed or submitted.
-func (cc *commandContext) finishInput(a Answer) (Answer, error) {
+func (cc *commandContext) finishInput(a Response) (Response, error) {
 	a, err := cc.finish(a)
 	if err != nil {
 		return a, err
@@ -91,7 +91,7 @@ func (cc *commandContext) finishInput(a Answer) (Answer, error) {
 	a = cc.settleHeld(a)
 	cc.noteActivity()
 	if cc.err != nil && asRefusal(cc.err) == nil {
-		return Answer{}, cc.err
+		return Response{}, cc.err
 	}
 
 	cc.useUpKey(a)
@@ -103,7 +103,7 @@ const useUpKeyTimeout = time.Second
 
 // useUpKey records a unique key that the command has not used, because it did nothing or used derived keys.
 // Otherwise a resent "!send" could send a draft that was written after it.
-func (cc *commandContext) useUpKey(a Answer) {
+func (cc *commandContext) useUpKey(a Response) {
 	cmd := cc.grammar.lookup(a.Command)
 	if !cc.in.UniqueKey || cc.keyUsed || cmd == nil || cmd.readOnly || len(a.Choices) > 0 {
 		return
@@ -122,7 +122,7 @@ func (cc *commandContext) noteActivity() {
 }
 
 func (cc *commandContext) me() string  { return cc.in.Actor.ID }
-func (cc *commandContext) atBot() bool { return cc.in.Place.isBot() }
+func (cc *commandContext) atBot() bool { return cc.in.Conversation.isBot() }
 
 // view calls f with a Reader that has the sender's permissions. f must handle errors for hidden
 // records itself.
@@ -202,14 +202,14 @@ func (cc *commandContext) proposeOrFail(x desk.Command, key desk.IdempotencyKey,
 	return result
 }
 
-// do calls proposeOrFail with the stanza's idempotency key, and returns an Answer with empty Text.
+// do calls proposeOrFail with the stanza's idempotency key, and returns a Response with empty Text.
 // failure, such as "Not closed", prefixes the explanation of a refusal and may be empty.
-func (cc *commandContext) do(inv invocation, x desk.Command, failure string) Answer {
+func (cc *commandContext) do(inv invocation, x desk.Command, failure string) Response {
 	return inv.newAnswer(cc.proposeOrFail(x, cc.in.Key, inv.attempt(failure)))
 }
 
 // try is like do, but lets the caller handle a refusal: ok is false and answer explains it.
-func (cc *commandContext) try(inv invocation, x desk.Command, failure string) (answer Answer, ok bool) {
+func (cc *commandContext) try(inv invocation, x desk.Command, failure string) (response Response, ok bool) {
 	result, refused := cc.propose(x, cc.in.Key)
 	if refused != nil {
 		return cc.explainRefusal(refused, inv.attempt(failure)), false
@@ -244,17 +244,17 @@ func asRefusal(err error) *desk.Error {
 	return refused
 }
 
-// answerf returns an Answer with formatted text, for the current chat or ticket.
-func (cc *commandContext) answerf(format string, args ...any) Answer {
-	return Answer{Text: fmt.Sprintf(format, args...), Chat: cc.in.Place.Chat, Ticket: cc.in.Place.Ticket}
+// answerf returns a Response with formatted text, for the current chat or ticket.
+func (cc *commandContext) answerf(format string, args ...any) Response {
+	return Response{Text: fmt.Sprintf(format, args...), Chat: cc.in.Conversation.Chat, Ticket: cc.in.Conversation.Ticket}
 }
 
 // explainRefusal returns the answer that explains a refusal.
-func (cc *commandContext) explainRefusal(refused *desk.Error, att attempt) Answer {
-	a := Answer{Refused: refused, Chat: att.chat, Ticket: att.ticket, Command: att.command}
+func (cc *commandContext) explainRefusal(refused *desk.Error, att attempt) Response {
+	a := Response{Refused: refused, Chat: att.chat, Ticket: att.ticket, Command: att.command}
 	if a.Chat == 0 && a.Ticket == 0 {
-		a.Chat = cc.in.Place.Chat
-		a.Ticket = cc.in.Place.Ticket
+		a.Chat = cc.in.Conversation.Chat
+		a.Ticket = cc.in.Conversation.Ticket
 	}
 	if isKeyConflict(refused) {
 		a.Text = alreadyHandled
@@ -265,7 +265,7 @@ func (cc *commandContext) explainRefusal(refused *desk.Error, att attempt) Answe
 	}
 
 	att.me = cc.me()
-	att.place = cc.in.Place
+	att.place = cc.in.Conversation
 	cc.view(func(r desk.Reader) error {
 		a.Text, a.Next = att.explain(r, refused, cc.now)
 		return nil
@@ -290,7 +290,7 @@ func isKeyConflict(refused *desk.Error) bool {
 }
 
 // notFound returns the answer for a target that doesn't exist or is hidden from the sender.
-func (cc *commandContext) notFound(inv invocation) Answer {
+func (cc *commandContext) notFound(inv invocation) Response {
 	field := desk.FieldChat
 	if inv.ticket != 0 {
 		field = desk.FieldTicket
@@ -356,10 +356,10 @@ func (cc *commandContext) heldText(chat uint64) *desk.HeldText {
 
 // publicName returns a colleague's public name.
 func (cc *commandContext) publicName(account string) string {
-	return get(cc, func(r desk.Reader) string { return Names(r)(account) })
+	return get(cc, func(r desk.Reader) string { return PublicNames(r)(account) })
 }
 
 // syntax formats a command as the sender would type it: "!join" in a chat, "!join 42" at the bot.
 func (cc *commandContext) syntax(command string, chat uint64) string {
-	return syntaxAt(cc.in.Place, command, chat)
+	return syntaxAt(cc.in.Conversation, command, chat)
 }

@@ -74,7 +74,7 @@ func (s *deskStore) held(account string, chat uint64) (h *desk.HeldText) {
 // chatInput returns a message typed in chat 1.
 func chatInput(account, body string, n int) Input {
 	return Input{
-		Actor: staff(account), Place: Place{Chat: 1}, Body: body, ID: fmt.Sprintf("m%d", n),
+		Actor: staff(account), Conversation: Conversation{Chat: 1}, Body: body, ID: fmt.Sprintf("m%d", n),
 		Key: desk.IdempotencyKey{Kind: desk.KeyStanza, Principal: "sm-" + account, ID: desk.StanzaID(uint32(n))},
 	}
 }
@@ -192,7 +192,7 @@ func TestNothingTypedInATicketIsMailedWithoutSend(t *testing.T) {
 
 		n++
 		in := chatInput("sally", body, n)
-		in.Place = Place{Ticket: 3}
+		in.Conversation = Conversation{Ticket: 3}
 		a := handle(t, c, in)
 		if a.Command == "send" {
 			t.Errorf("%q was taken for !send", body)
@@ -211,7 +211,7 @@ func TestNothingTypedInATicketIsMailedWithoutSend(t *testing.T) {
 	}
 
 	in := chatInput("sally", "!send", n+1)
-	in.Place = Place{Ticket: 3}
+	in.Conversation = Conversation{Ticket: 3}
 	handle(t, c, in) // asks about the lines that were kept out
 
 	in.Key = desk.IdempotencyKey{}

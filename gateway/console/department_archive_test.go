@@ -32,10 +32,10 @@ func TestArchivedDepartmentIsNotListed(t *testing.T) {
 	c := New(s, s.Now, Options{})
 	ana := desk.StaffActor("ana", "")
 	for _, command := range []string{"who", "status", "rota", "tags"} {
-		answer, err := c.Handle(t.Context(), Input{Actor: ana, Body: command})
-		assertOnlyActive(command, answer.Text, err)
+		response, err := c.Handle(t.Context(), Input{Actor: ana, Body: command})
+		assertOnlyActive(command, response.Text, err)
 	}
 
-	form, err := c.Form(t.Context(), ana, Place{}, "ticket")
+	form, err := c.Form(t.Context(), ana, Conversation{}, "ticket")
 	assertOnlyActive("ticket form", fmt.Sprint(form.Fields), err)
 }

@@ -13,12 +13,12 @@ import (
 // deskName is the display name for system messages.
 const deskName = "[Desk]"
 
-// Mark is the prefix that distinguishes the desk's messages from the patron's in a chat or ticket.
-const Mark = deskName + " "
+// DeskPrefix is the prefix that distinguishes the desk's messages from the patron's in a chat or ticket.
+const DeskPrefix = deskName + " "
 
-// Unmarked strips Mark and its lookalikes from the start of each line, so that a patron can't
+// StripDeskPrefix strips DeskPrefix and its lookalikes from the start of each line, so that a patron can't
 // impersonate the desk.
-func Unmarked(text string) string {
+func StripDeskPrefix(text string) string {
 	var b strings.Builder
 	for text != "" {
 		end := strings.IndexFunc(text, isLineBreak)

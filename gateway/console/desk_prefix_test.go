@@ -31,7 +31,7 @@ func TestUnmarkedStripsDeskPrefix(t *testing.T) {
 		{"[Desktop] broken", "[Desktop] broken"},
 		{"\xff[Desk] x", "\xff[Desk] x"},
 	} {
-		if got := Unmarked(c.text); got != c.want {
+		if got := StripDeskPrefix(c.text); got != c.want {
 			t.Errorf("%q becomes %q, want %q", c.text, got, c.want)
 		}
 	}

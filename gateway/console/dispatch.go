@@ -12,7 +12,7 @@ import (
 )
 
 // dispatch determines the target of a typed command and runs it.
-func (cc *commandContext) dispatch(p parsedInput) Answer {
+func (cc *commandContext) dispatch(p parsedInput) Response {
 	if below := afterFirstLine(cc.in.Body); below != "" && !p.cmd.multiline {
 		return cc.refuseMultiline(p.cmd, below)
 	}
@@ -30,7 +30,7 @@ func (cc *commandContext) dispatch(p parsedInput) Answer {
 }
 
 // runOrAsk runs a command, or asks for its target if it needs one and has none.
-func (cc *commandContext) runOrAsk(inv invocation) Answer {
+func (cc *commandContext) runOrAsk(inv invocation) Response {
 	if why := cc.resolveNumber(&inv); why != "" {
 		return cc.refusef(notDone, "%s", why)
 	}
@@ -58,28 +58,28 @@ func afterFirstLine(body string) string {
 
 // refuseMultiline rejects a single-line command that is followed by more lines. In a chat, those
 // lines are held if they are plain text.
-func (cc *commandContext) refuseMultiline(cmd *command, below string) Answer {
+func (cc *commandContext) refuseMultiline(cmd *command, below string) Response {
 	word := cc.syntax(cmd.name, 0)
 	p := cc.disambiguate(cc.grammar.parse(below, false, false))
 	switch {
 	case cc.atBot() || p.kind != kindText:
 		return cc.refusef(notDone, "%s takes a single line. Send each command as a separate message.", word)
-	case cc.in.Place.Ticket != 0:
+	case cc.in.Conversation.Ticket != 0:
 		a := cc.refusef(notDone, "%s takes a single line. The text below it was not added to the draft.", word)
-		a.Unsent = wording.Cut(p.text, 500)
-		cc.countOmitted(cc.in.Place.Ticket, 1)
+		a.Unsent = wording.Truncate(p.text, 500)
+		cc.countOmitted(cc.in.Conversation.Ticket, 1)
 		return a
 	}
 
 	why := refusal(notDone, word+" takes a single line. The text below it was not sent.")
-	return cc.withUnsent(cc.hold(p.text, holdLaterMessage, why), wording.Cut(p.text, 500), "Send it to the patron")
+	return cc.withUnsent(cc.hold(p.text, holdLaterMessage, why), wording.Truncate(p.text, 500), "Send it to the patron")
 }
 
 // parseTarget sets inv.chat from a leading number, which it removes from the arguments, or from the
 // current chat. It returns a usage error, or "".
 func (cc *commandContext) parseTarget(inv *invocation) (why string) {
 	cmd := inv.cmd
-	here := cc.in.Place.number()
+	here := cc.in.Conversation.number()
 	first, more := cutWord(inv.args)
 	n, isNumber := parseNumber(strings.TrimPrefix(normalizeWord(first), "#"))
 
@@ -107,7 +107,7 @@ func (cc *commandContext) parseTarget(inv *invocation) (why string) {
 	if isNumber && cmd.sendsHeld && len(cc.earlierHeld(inv.chat)) > 0 {
 		return `an earlier message needs the word "held", as in ` + cc.syntax(cmd.name, inv.chat) + " held NUMBER."
 	}
-	if isNumber && cmd.sendsHeld && cc.in.Place.Ticket != 0 && uint64(n) != here {
+	if isNumber && cmd.sendsHeld && cc.in.Conversation.Ticket != 0 && uint64(n) != here {
 		return fmt.Sprintf("here, !send only applies to this conversation.\nSend another, at the bot: !send %s", inline(inv.args, 40))
 	}
 	if _, isNumber := parseNumber(inv.args); isNumber && cmd.number != noNumber {
@@ -117,7 +117,7 @@ func (cc *commandContext) parseTarget(inv *invocation) (why string) {
 	if other := cc.otherConversation(*inv); other.number() != 0 && !cmd.sendsHeld {
 		return fmt.Sprintf("to use !%s in %s, send the command to the bot.", cmd.name, other.chatOrTicket())
 	}
-	if cmd.name == "undo" && cc.in.Place.Ticket != 0 {
+	if cmd.name == "undo" && cc.in.Conversation.Ticket != 0 {
 		return `!undo takes only "draft" or "send" after it.`
 	}
 	return fmt.Sprintf("%s takes nothing after it.", cc.syntax(cmd.name, inv.chat))
@@ -173,7 +173,7 @@ func (cc *commandContext) resolveNumber(inv *invocation) (why string) {
 
 // askForTarget asks which chat or ticket a command at the bot is for. If exactly one chat is
 // implied, it runs the command on that chat instead.
-func (cc *commandContext) askForTarget(inv invocation) Answer {
+func (cc *commandContext) askForTarget(inv invocation) Response {
 	cmd := inv.cmd
 	if inv.args != "" {
 		return cc.askForNumberFirst(inv)
@@ -240,9 +240,9 @@ func targetList(s *snapshot, cmd *command, chats []*desk.Chat, tickets []*desk.T
 }
 
 // run executes a command whose target is resolved.
-func (cc *commandContext) run(inv invocation) Answer {
+func (cc *commandContext) run(inv invocation) Response {
 	if why := cc.checkAllowed(inv); why != "" || cc.err != nil {
-		return Answer{Text: why, Chat: inv.chat, Ticket: inv.ticket, Command: inv.cmd.name}
+		return Response{Text: why, Chat: inv.chat, Ticket: inv.ticket, Command: inv.cmd.name}
 	}
 
 	if inv.cmd.readOnly {
@@ -257,17 +257,17 @@ func (cc *commandContext) run(inv invocation) Answer {
 	if cc.typed != nil {
 		cc.typed.ran = true
 	}
-	answer := run(cc, inv)
+	response := run(cc, inv)
 
-	answer.Command = inv.cmd.name
+	response.Command = inv.cmd.name
 	if inv.number() != 0 {
-		answer.Chat = inv.chat
+		response.Chat = inv.chat
 		if inv.ticket != 0 {
-			answer.Ticket = inv.ticket
+			response.Ticket = inv.ticket
 		}
 	}
 
-	return answer
+	return response
 }
 
 // checkAllowed returns a refusal if the sender's role is too low or the command arrived too

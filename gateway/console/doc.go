@@ -13,8 +13,8 @@
 //	form, err := c.Form(ctx, actor, place, "close")
 //	answer, err = c.Submit(ctx, in, "close", values)
 //
-//	Ring, RosterName, Taken               // format the records passed in
-//	Intro, FormatChatMessage, EventLine, EntryText // also look up names through a desk.Reader
+//	Ring, RosterName, RingClaimedText               // format the records passed in
+//	Intro, FormatChatMessage, EventForXMPP, EntryText // also look up names through a desk.Reader
 //
 // # Commands
 //
@@ -53,6 +53,6 @@
 // The entries of !queue, !mine and !missed are picked by their own numbers, and leave the current
 // list in place (list_chats.go).
 //
-// Lists are kept in an in-memory LRU cache, one per account and [Place]. On another node or after a
+// Lists are kept in an in-memory LRU cache, one per account and [Conversation]. On another node or after a
 // restart, picking an entry reports that the list has expired and does nothing.
 package console

@@ -14,21 +14,21 @@ import (
 	"refdesk/gateway/wording"
 )
 
-func startPractice(cc *commandContext, inv invocation) Answer {
-	answer := cc.do(inv, &desk.StartPractice{Name: practice.Name, Question: practice.Question()}, "Not started")
-	if answer.Reply.Value == desk.ResultExists {
-		return answer.withText("You already have a practice chat: chat %d. When you have finished, close it with any tag.",
-			answer.Reply.Chat)
+func startPractice(cc *commandContext, inv invocation) Response {
+	response := cc.do(inv, &desk.StartPractice{Name: practice.Name, Question: practice.Question()}, "Not started")
+	if response.Reply.Value == desk.ResultExists {
+		return response.withText("You already have a practice chat: chat %d. When you have finished, close it with any tag.",
+			response.Reply.Chat)
 	}
-	return answer.withText("Practice chat %d is ringing. Claim it, reply twice, then close it with any tag. "+
-		"Only you and admins can open it, and it is excluded from statistics.", answer.Reply.Chat)
+	return response.withText("Practice chat %d is ringing. Claim it, reply twice, then close it with any tag. "+
+		"Only you and admins can open it, and it is excluded from statistics.", response.Reply.Chat)
 }
 
 var durationFields = staticFields(textField("Duration, such as 2h (blank for no limit)", false))
 
 // setDuty returns the run function for !on or !off.
-func setDuty(on bool) func(*commandContext, invocation) Answer {
-	return func(cc *commandContext, inv invocation) Answer {
+func setDuty(on bool) func(*commandContext, invocation) Response {
+	return func(cc *commandContext, inv invocation) Response {
 		x := &desk.SetDuty{On: on}
 		if inv.args != "" {
 			d, ok := parseDuration(trimFullStop(inv.args))
@@ -39,21 +39,21 @@ func setDuty(on bool) func(*commandContext, invocation) Answer {
 		}
 
 		before, _ := cc.duty()
-		answer := cc.do(inv, x, "Not changed")
-		state := desk.DutyState(answer.Reply.Value)
+		response := cc.do(inv, x, "Not changed")
+		state := desk.DutyState(response.Reply.Value)
 		if state == before { // otherwise the DutyChanged event notifies all of the sender's clients
 			_, until := cc.duty()
-			answer = cc.withDutyText(answer, state, until)
+			response = cc.withDutyText(response, state, until)
 		}
 
 		if !on && !inv.fromForm {
-			answer.Text = strings.TrimSpace(answer.Text + cc.unsentDraftsText())
+			response.Text = strings.TrimSpace(response.Text + cc.unsentDraftsText())
 		}
 		if on && x.For == 0 && get(cc, func(r desk.Reader) bool { return r.OfflineWhenAsleep(cc.now) }) {
-			answer.Text = strings.TrimSpace(answer.Text + " A phone keeps you online only until it locks or you leave the app.")
-			return answer.withSteps(cc.step("Stay online while it sleeps", "on", 0).withArgs("2h"))
+			response.Text = strings.TrimSpace(response.Text + " A phone keeps you online only until it locks or you leave the app.")
+			return response.withSteps(cc.step("Stay online while it sleeps", "on", 0).withArgs("2h"))
 		}
-		return answer
+		return response
 	}
 }
 
@@ -71,7 +71,7 @@ func (cc *commandContext) duty() (state desk.DutyState, until desk.Time) {
 }
 
 // withDutyText sets an answer's text to the sender's duty state, with a step to go back on duty.
-func (cc *commandContext) withDutyText(a Answer, state desk.DutyState, until desk.Time) Answer {
+func (cc *commandContext) withDutyText(a Response, state desk.DutyState, until desk.Time) Response {
 	cc.view(func(r desk.Reader) (err error) {
 		a.Text, err = NoDepartmentWarning(r, cc.me())
 		if a.Text != "" || err != nil {
@@ -81,9 +81,9 @@ func (cc *commandContext) withDutyText(a Answer, state desk.DutyState, until des
 		a.Text = dutyText(r, cc.me(), state, until, cc.now)
 		a.Online = state == desk.DutyOn
 		if back, ok := dutySteps[state]; ok {
-			a.Next = []Step{back}
+			a.Next = []NextStep{back}
 		} else if state == desk.DutyGone && r.StandbyLapsed() {
-			a.Next = []Step{dutySteps[desk.DutyOff]}
+			a.Next = []NextStep{dutySteps[desk.DutyOff]}
 		}
 		return nil
 	})
@@ -91,7 +91,7 @@ func (cc *commandContext) withDutyText(a Answer, state desk.DutyState, until des
 }
 
 // dutySteps maps each off-duty state to the step that goes back on duty.
-var dutySteps = map[desk.DutyState]Step{
+var dutySteps = map[desk.DutyState]NextStep{
 	desk.DutyOff:      {Label: "Go back online", Command: "!on"},
 	desk.DutyOffShift: {Label: "Go online anyway", Command: "!on 2h"},
 }
@@ -120,7 +120,7 @@ func dutyText(r desk.Reader, me string, state desk.DutyState, until, now desk.Ti
 		}
 		return "You are offline" + span + ": no chats ring for you." + unattendedText(r) + offlineWarning(r, me, now)
 	case desk.DutyOffShift:
-		reason := cmp.Or(wording.Capital(closed), "You aren't on the rota now")
+		reason := cmp.Or(wording.Capitalize(closed), "You aren't on the rota now")
 		return reason + ": no chats ring for you." + unattendedText(r) + openChatsText(r, me)
 	}
 
@@ -159,7 +159,7 @@ func offlineWarning(r desk.Reader, me string, now desk.Time) string {
 
 	text := openChatsText(r, me)
 	if len(unstaffed) > 0 {
-		text += " Nobody else is online for " + wording.Either(unstaffed) + "."
+		text += " Nobody else is online for " + wording.ListWithOr(unstaffed) + "."
 	}
 	return text
 }
@@ -193,11 +193,11 @@ func unattendedText(r desk.Reader) string {
 	}
 }
 
-func showStatus(cc *commandContext, _ invocation) Answer {
+func showStatus(cc *commandContext, _ invocation) Response {
 	s := cc.snapshot()
 	state, until := cc.duty()
-	answer := cc.withDutyText(cc.answerf(""), state, until)
-	out := []string{answer.Text}
+	response := cc.withDutyText(cc.answerf(""), state, until)
+	out := []string{response.Text}
 
 	cc.view(func(r desk.Reader) error {
 		for _, v := range s.activeDepartments() {
@@ -209,8 +209,8 @@ func showStatus(cc *commandContext, _ invocation) Answer {
 	out = append(out,
 		fmt.Sprintf("You have %s and %s.",
 			wording.Count(len(s.filterChats(isOwner)), "chat"), wording.Count(len(s.tickets), "ticket")))
-	answer.Text = strings.Join(out, "\n")
-	return answer
+	response.Text = strings.Join(out, "\n")
+	return response
 }
 
 // departmentLine formats a department's state, queue length and estimated wait.
@@ -237,7 +237,7 @@ func (s *snapshot) departmentLine(r desk.Reader, v desk.DepartmentView) string {
 
 const notHandedOver = "Not handed over"
 
-func handOver(cc *commandContext, inv invocation) Answer {
+func handOver(cc *commandContext, inv invocation) Response {
 	s := cc.snapshot()
 	to := inv.args
 	if len(inv.items) == 1 {
@@ -312,7 +312,7 @@ func howToJoin(r desk.Reader, p *desk.Staff) string {
 		if len(names) == 0 {
 			return "To join one, ask an admin."
 		}
-		return fmt.Sprintf("To join one, ask %s.", wording.Either(names))
+		return fmt.Sprintf("To join one, ask %s.", wording.ListWithOr(names))
 	}
 
 	if len(r.DepartmentNames()) == 0 {

@@ -14,7 +14,7 @@ import (
 	"refdesk/gateway/wording"
 )
 
-func showRota(cc *commandContext, _ invocation) Answer {
+func showRota(cc *commandContext, _ invocation) Response {
 	s := cc.snapshot()
 	var out []string
 	cc.view(func(r desk.Reader) (err error) {

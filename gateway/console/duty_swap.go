@@ -102,7 +102,7 @@ func readSwap(inv *invocation, v formValues) string {
 }
 
 // swapShift lists shifts, asks a colleague to take one, or answers such a request.
-func swapShift(cc *commandContext, inv invocation) Answer {
+func swapShift(cc *commandContext, inv invocation) Response {
 	s := cc.snapshot()
 	first, more := cutWord(inv.args)
 	word := normalizeWord(first)
@@ -144,14 +144,14 @@ func swapShift(cc *commandContext, inv invocation) Answer {
 	return cc.listShifts(s, m.staff.Account, shortShiftList)
 }
 
-func (cc *commandContext) ambiguousColleague(m recipient) Answer {
+func (cc *commandContext) ambiguousColleague(m recipient) Response {
 	return cc.refusef(notDone, "several colleagues are called %s. Please use the account name, such as %s.",
 		echoInput(m.word), m.candidates[0].staff.Account)
 }
 
 // listShifts lists the sender's next shifts, those of a colleague if one is named, and open requests
 // to the sender. It shows up to limit shifts of each, but their numbers don't depend on that.
-func (cc *commandContext) listShifts(s *snapshot, colleague string, limit int) Answer {
+func (cc *commandContext) listShifts(s *snapshot, colleague string, limit int) Response {
 	l := &numberedList{kind: shiftList}
 	var departments []string
 	add := func(account, whose string) {
@@ -196,7 +196,7 @@ func (cc *commandContext) listShifts(s *snapshot, colleague string, limit int) A
 }
 
 // shiftRequests returns a line for each open request to the sender, and the steps that answer them.
-func (cc *commandContext) shiftRequests(s *snapshot) (lines string, steps []Step) {
+func (cc *commandContext) shiftRequests(s *snapshot) (lines string, steps []NextStep) {
 	for i, o := range get(cc, s.incomingOffers) {
 		n := i + 1
 		lines += fmt.Sprintf("Request %d: %s\n", n, s.offerText(o))
@@ -234,7 +234,7 @@ func (cc *commandContext) findShift(s *snapshot, key string) departmentShift {
 
 // askForSwap offers the sender's shift with the given key. target is either the colleague who
 // should take it, or the list number or key of the shift wanted in exchange.
-func (cc *commandContext) askForSwap(s *snapshot, key, target string) Answer {
+func (cc *commandContext) askForSwap(s *snapshot, key, target string) Response {
 	give := cc.findShift(s, key)
 	want := departmentShift{}
 	switch {
@@ -289,7 +289,7 @@ func (cc *commandContext) askForSwap(s *snapshot, key, target string) Answer {
 
 // answerSwap accepts or declines a shift offer by number. The number is optional if there is only
 // one offer.
-func (cc *commandContext) answerSwap(s *snapshot, word, which string) Answer {
+func (cc *commandContext) answerSwap(s *snapshot, word, which string) Response {
 	offers := get(cc, s.incomingOffers)
 	which, _ = cutWord(which)
 	n, isNumber := parseNumber(normalizeWord(which))
@@ -308,7 +308,7 @@ func (cc *commandContext) answerSwap(s *snapshot, word, which string) Answer {
 }
 
 // withdrawSwap withdraws the sender's only request. If there are several, or which is not empty, it asks.
-func (cc *commandContext) withdrawSwap(s *snapshot, which string) Answer {
+func (cc *commandContext) withdrawSwap(s *snapshot, which string) Response {
 	offers := get(cc, func(r desk.Reader) []*desk.ShiftOffer {
 		return slices.DeleteFunc(r.ShiftOffers(s.now), func(o *desk.ShiftOffer) bool { return o.Give.Staff != s.me })
 	})
@@ -332,7 +332,7 @@ func (cc *commandContext) withdrawSwap(s *snapshot, which string) Answer {
 }
 
 // answerOffer accepts, declines or withdraws the offer with a shift key submitted in a form.
-func (cc *commandContext) answerOffer(s *snapshot, word, key string) Answer {
+func (cc *commandContext) answerOffer(s *snapshot, word, key string) Response {
 	for _, o := range get(cc, func(r desk.Reader) []*desk.ShiftOffer { return r.ShiftOffers(s.now) }) {
 		if o.Department+"/"+rota.ShiftKey(o.Give) == key && (word == "withdraw") == (o.Give.Staff == s.me) {
 			return cc.replyToOffer(s, o, word)
@@ -342,7 +342,7 @@ func (cc *commandContext) answerOffer(s *snapshot, word, key string) Answer {
 }
 
 // replyToOffer accepts, declines or withdraws o, depending on word.
-func (cc *commandContext) replyToOffer(s *snapshot, o *desk.ShiftOffer, word string) Answer {
+func (cc *commandContext) replyToOffer(s *snapshot, o *desk.ShiftOffer, word string) Response {
 	text := map[string]string{
 		"yes":      s.shiftText(departmentShift{o.Give, s.depts[o.Department]}) + " is now yours.",
 		"no":       s.publicName(o.Give.Staff) + " has been told that you declined.",
@@ -352,7 +352,7 @@ func (cc *commandContext) replyToOffer(s *snapshot, o *desk.ShiftOffer, word str
 }
 
 // changeRota proposes a rota command and answers with text, or with the reason for a refusal.
-func (cc *commandContext) changeRota(s *snapshot, x desk.Command, text string) Answer {
+func (cc *commandContext) changeRota(s *snapshot, x desk.Command, text string) Response {
 	result, refused := cc.propose(x, cc.in.Key)
 	if refused != nil {
 		e := *refused
@@ -360,10 +360,10 @@ func (cc *commandContext) changeRota(s *snapshot, x desk.Command, text string) A
 		text = refusal("Not changed", wording.Refusal(&e, nil)+".")
 	}
 
-	answer := cc.answerf("%s", text)
-	answer.Refused = refused
-	answer.Reply = result
-	return answer
+	response := cc.answerf("%s", text)
+	response.Refused = refused
+	response.Reply = result
+	return response
 }
 
 // offerText describes a shift offer to its recipient.

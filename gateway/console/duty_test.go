@@ -81,12 +81,12 @@ func TestRotaText(t *testing.T) {
 	ask("sally", "rota", "Your shifts in Reference: 09:00–17:00, Wed 20:00–24:00 (Booking desk), 14 Sep 09:00–17:00, 21 Sep")
 	w.s.read(staff("sally"), func(r desk.Reader) error {
 		e := desk.Event{Kind: desk.DutyChanged, Staff: "sally", Value: "on", At: w.s.Now()}
-		if got, _ := EventLine(r, "sally", e); got != "You are online for Reference until 17:00: chats ring for you." {
+		if got, _ := EventForXMPP(r, "sally", e); got != "You are online for Reference until 17:00: chats ring for you." {
 			t.Errorf("coming on shift is told as %q", got)
 		}
 
 		e.At = w.s.Now().Add(2*24*time.Hour + 10*time.Hour)
-		if got, _ := EventLine(r, "sally", e); got != "You are online for Reference until 24:00: chats ring for you." {
+		if got, _ := EventForXMPP(r, "sally", e); got != "You are online for Reference until 24:00: chats ring for you." {
 			t.Errorf("a shift until midnight is told as %q", got)
 		}
 		return nil
@@ -111,7 +111,7 @@ func TestShiftsAreSwapped(t *testing.T) {
 		w.s.read(staff(who), func(r desk.Reader) error {
 			for i := len(all) - 1; i >= 0; i-- {
 				if all[i].Kind == kind {
-					if got, _ := EventLine(r, who, all[i]); got != want {
+					if got, _ := EventForXMPP(r, who, all[i]); got != want {
 						t.Errorf("%s is told %q, want %q", who, got, want)
 					}
 					return nil
@@ -157,8 +157,8 @@ func TestShiftsAreSwapped(t *testing.T) {
 	ask("ben", "rota", "Wed 20:00–24:00 (Booking desk)")
 	ask("sally", "swap", "Mon 14 Sep 17:00–20:00")
 
-	place := Place{}
-	f, err := w.c.Form(t.Context(), staff("sally"), place, "swap")
+	conversation := Conversation{}
+	f, err := w.c.Form(t.Context(), staff("sally"), conversation, "swap")
 	if err != nil || len(f.Fields) != 2 || len(f.Fields[0].Options) == 0 {
 		t.Fatalf("form: %+v, %v", f, err)
 	}
@@ -184,7 +184,7 @@ func TestNoDepartmentWarning(t *testing.T) {
 		}
 
 		w.s.read(staff("otto"), func(r desk.Reader) error {
-			if got, _ := EventLine(r, "otto", desk.Event{Kind: desk.DutyChanged, Staff: "otto", Value: "off-shift", At: w.s.Now()}); got != want {
+			if got, _ := EventForXMPP(r, "otto", desk.Event{Kind: desk.DutyChanged, Staff: "otto", Value: "off-shift", At: w.s.Now()}); got != want {
 				t.Errorf("coming online: %q", got)
 			}
 			return nil

@@ -11,30 +11,30 @@ import (
 )
 
 // FormatChatMessage formats a chat line for the account me. Colleagues' lines, notes and system lines start
-// with Mark; any imitation of Mark is stripped from the patron's lines. Files are shown by name and
+// with DeskPrefix; any imitation of DeskPrefix is stripped from the patron's lines. Files are shown by name and
 // size.
 func FormatChatMessage(r desk.Reader, me string, m *desk.ChatMessage) string {
 	text := ChatMessageText(r, m)
 	switch {
 	case m.Kind == desk.NoteMessage && m.By == me:
-		return Mark + "Note, " + noteMarker + text
+		return DeskPrefix + "Note, " + noteMarker + text
 	case m.Kind == desk.NoteMessage:
-		return fmt.Sprintf("%sNote by %s, %s%s", Mark, Names(r)(m.By), noteMarker, text)
+		return fmt.Sprintf("%sNote by %s, %s%s", DeskPrefix, PublicNames(r)(m.By), noteMarker, text)
 	case m.From == desk.FromStaff && m.By != me:
-		return Mark + Names(r)(m.By) + ": " + text
+		return DeskPrefix + PublicNames(r)(m.By) + ": " + text
 	case m.From == desk.FromSystem:
-		return Mark + "To the patron: " + quoted(text, desk.MaxText)
+		return DeskPrefix + "To the patron: " + quoted(text, desk.MaxText)
 	case m.From == desk.FromPatron:
-		return Unmarked(text)
+		return StripDeskPrefix(text)
 	}
 
 	return text
 }
 
-// MayTell is a cheap filter for EventLine: if it returns false, the event has no text for the
+// MayHaveEventText is a cheap filter for EventForXMPP: if it returns false, the event has no text for the
 // account me. Most chat events concern only the staff they name, so this avoids store reads for
 // everyone else.
-func MayTell(me string, e desk.Event) bool {
+func MayHaveEventText(me string, e desk.Event) bool {
 	if eventTexts[e.Kind] == nil {
 		return false
 	}
@@ -45,15 +45,15 @@ func MayTell(me string, e desk.Event) bool {
 	return e.Chat == 0 || e.Ticket != 0 || e.Staff == me || e.To == me || slices.Contains(e.Audience.Staff, me)
 }
 
-// EventLine renders an event for the account me in an XMPP client, with a line for each next
+// EventForXMPP renders an event for the account me in an XMPP client, with a line for each next
 // step. ok is false if there is nothing to show, as for the account's own actions and for events
 // rendered elsewhere (rings, chat lines, messages). See also FormatChatMessage.
-func EventLine(r desk.Reader, me string, e desk.Event) (text string, ok bool) {
+func EventForXMPP(r desk.Reader, me string, e desk.Event) (text string, ok bool) {
 	return eventLine(r, me, e, false)
 }
 
-// EventOnPage is like EventLine but omits the hints, because the web UI has buttons for them.
-func EventOnPage(r desk.Reader, me string, e desk.Event) (text string, ok bool) {
+// EventForWeb is like EventForXMPP but omits the hints, because the web UI has buttons for them.
+func EventForWeb(r desk.Reader, me string, e desk.Event) (text string, ok bool) {
 	return eventLine(r, me, e, true)
 }
 
@@ -82,7 +82,7 @@ func eventLine(r desk.Reader, me string, e desk.Event, webUI bool) (text string,
 const openHint = "\n$open"
 
 // eventTexts maps event kinds to their renderers. The first text whose conditions hold is used.
-// Entries in the viewer's own tickets are rendered by EntryText, and ordinary claims by Taken.
+// Entries in the viewer's own tickets are rendered by EntryText, and ordinary claims by RingClaimedText.
 var eventTexts = map[desk.EventKind]func(eventView) string{
 	desk.ChatClaimed: firstText(
 		textIf("$staff has accepted chat $chat.", eventView.handedOver, eventView.toMe),

@@ -53,7 +53,7 @@ func splitText(v eventView) string {
 		return ""
 	}
 
-	number := SplitOff(v.r, v.e)
+	number := SplitTicketNumber(v.r, v.e)
 	part, err := v.r.Ticket(number)
 	switch {
 	case number == 0:
@@ -68,12 +68,12 @@ func splitText(v eventView) string {
 	return v.expand("$staff has split a message off ticket $ticket into ticket $about.")
 }
 
-// maxSplitEvents limits how many events SplitOff looks back.
+// maxSplitEvents limits how many events SplitTicketNumber looks back.
 const maxSplitEvents = 16
 
-// SplitOff returns the new ticket of a split's event, or 0 for any other event. Only the TicketOpened
+// SplitTicketNumber returns the new ticket of a split's event, or 0 for any other event. Only the TicketOpened
 // event that the same command emitted just before has that number.
-func SplitOff(r desk.Reader, e desk.Event) uint64 {
+func SplitTicketNumber(r desk.Reader, e desk.Event) uint64 {
 	if e.Kind != desk.TicketChanged || e.Value != ValueSplit {
 		return 0
 	}

@@ -12,9 +12,9 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// TestMayTellHasNoFalseNegatives has anything happen on a desk: where MayTell says that somebody need
+// TestMayHaveEventTextHasNoFalseNegatives has anything happen on a desk: where MayHaveEventText says that somebody need
 // not read an event, there is no sentence for them.
-func TestMayTellHasNoFalseNegatives(t *testing.T) {
+func TestMayHaveEventTextHasNoFalseNegatives(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		s := desktest.NewCurrentStore()
 		if err := s.Library(); err != nil {
@@ -42,7 +42,7 @@ func TestMayTellHasNoFalseNegatives(t *testing.T) {
 			for _, account := range []string{"ana", "ben", "lena", "dora"} {
 				err := s.View(t.Context(), desk.StaffActor(account, ""), func(r desk.Reader) error {
 					for _, e := range b.Events {
-						if text, _ := EventLine(r, account, e); text != "" && !MayTell(account, e) {
+						if text, _ := EventForXMPP(r, account, e); text != "" && !MayHaveEventText(account, e) {
 							t.Errorf("%s would miss of %s: %s", account, e.Kind, text)
 						}
 					}

@@ -9,7 +9,7 @@ import (
 	"refdesk/cluster/desk"
 )
 
-func TestEventLine(t *testing.T) {
+func TestEventForXMPP(t *testing.T) {
 	s, _ := newClaimedDesk(t) // sally has chat 1 of Mia
 	s.mustDo(staff("bella"), &desk.JoinChat{Chat: 1})
 	for _, c := range []struct {
@@ -117,7 +117,7 @@ func TestEventLine(t *testing.T) {
 		}
 
 		s.read(staff(c.to), func(r desk.Reader) error {
-			if got, ok := EventLine(r, c.to, c.e); got != c.want || ok != (c.want != "") {
+			if got, ok := EventForXMPP(r, c.to, c.e); got != c.want || ok != (c.want != "") {
 				t.Errorf("%s to %s:\n%q, want\n%q", c.e.Kind, c.to, got, c.want)
 			}
 			return nil
@@ -283,7 +283,7 @@ func TestEventsOfTicketsAndShifts(t *testing.T) {
 		}
 
 		s.read(staff(c.to), func(r desk.Reader) error {
-			if got, ok := EventLine(r, c.to, c.e); got != c.want || ok != (c.want != "") {
+			if got, ok := EventForXMPP(r, c.to, c.e); got != c.want || ok != (c.want != "") {
 				t.Errorf("%s to %s:\n%q, want\n%q", c.e.Kind, c.to, got, c.want)
 			}
 			return nil
@@ -291,8 +291,8 @@ func TestEventsOfTicketsAndShifts(t *testing.T) {
 	}
 }
 
-// TestEventOnPage leaves out what to type, where buttons do it, and nothing of what people have written.
-func TestEventOnPage(t *testing.T) {
+// TestEventForWeb leaves out what to type, where buttons do it, and nothing of what people have written.
+func TestEventForWeb(t *testing.T) {
 	s, _ := newClaimedDesk(t)
 	addTicket3(s)
 	s.mustDo(staff("sally"), &desk.SetTicketSubject{Ticket: 3, Subject: "To open the case: press twice"})
@@ -324,7 +324,7 @@ func TestEventOnPage(t *testing.T) {
 		}, "sally", "Ben has assigned you ticket 3 Mia – To open the case: press twice."},
 	} {
 		s.read(staff(c.to), func(r desk.Reader) error {
-			if got, _ := EventOnPage(r, c.to, c.e); got != c.want {
+			if got, _ := EventForWeb(r, c.to, c.e); got != c.want {
 				t.Errorf("%s to %s:\n%q, want\n%q", c.e.Kind, c.to, got, c.want)
 			}
 			return nil
@@ -346,7 +346,7 @@ func TestBackupProblemText(t *testing.T) {
 	begun := s.mustDo(node, &desk.BeginBackup{Node: "n0"}).At
 	said := func(to string) (text string) {
 		s.read(staff(to), func(r desk.Reader) error {
-			text, _ = EventLine(r, to, desk.Event{Kind: desk.BackupProblem, Node: "n0"})
+			text, _ = EventForXMPP(r, to, desk.Event{Kind: desk.BackupProblem, Node: "n0"})
 			return nil
 		})
 		return text
@@ -369,21 +369,21 @@ func TestWatchersReadAlong(t *testing.T) {
 	s, _ := newClaimedDesk(t)
 	s.mustDo(staff("ben"), &desk.JoinChat{Chat: 1, Watch: true})
 	s.read(staff("sally"), func(r desk.Reader) error {
-		if got, _ := EventLine(r, "sally", desk.Event{Kind: desk.StaffJoined, Chat: 1, Staff: "ben"}); got != "Ben is watching chat 1." {
+		if got, _ := EventForXMPP(r, "sally", desk.Event{Kind: desk.StaffJoined, Chat: 1, Staff: "ben"}); got != "Ben is watching chat 1." {
 			t.Errorf("EventLine() = %q, want a notice that Ben is watching", got)
 		}
 		return nil
 	})
 }
 
-func TestEventLineSkipsEventsRenderedElsewhere(t *testing.T) {
+func TestEventForXMPPSkipsEventsRenderedElsewhere(t *testing.T) {
 	s, _ := newClaimedDesk(t)
 	for _, kind := range []desk.EventKind{
 		desk.ChatOpened, desk.ChatRang, desk.ChatMessagePosted, desk.ChatMessageSeen, desk.DirectMessageSent, desk.TextHeld, desk.PatronAttached,
 		desk.PatronDetached, desk.SessionOpened, desk.SessionClosed, desk.ShowChanged, desk.AccountDataChanged, desk.NodeIsUp, "unknown",
 	} {
 		s.read(staff("sally"), func(r desk.Reader) error {
-			if got, ok := EventLine(r, "sally", desk.Event{Kind: kind, Chat: 1, Staff: "ben", To: "sally"}); ok || got != "" {
+			if got, ok := EventForXMPP(r, "sally", desk.Event{Kind: kind, Chat: 1, Staff: "ben", To: "sally"}); ok || got != "" {
 				t.Errorf("%s: got %q, want no text", kind, got)
 			}
 			return nil
@@ -424,7 +424,7 @@ func TestFormatChatMessage(t *testing.T) {
 	}
 }
 
-func TestEventLineWithAnonymousPatron(t *testing.T) {
+func TestEventForXMPPWithAnonymousPatron(t *testing.T) {
 	s := newDeskStore(t)
 	s.populate()
 	s.openChat("", desk.OpenChat{Department: "reference", Question: "?"})
@@ -432,7 +432,7 @@ func TestEventLineWithAnonymousPatron(t *testing.T) {
 
 	for kind := range eventTexts {
 		s.read(staff("sally"), func(r desk.Reader) error {
-			text, _ := EventLine(r, "sally", desk.Event{Kind: kind, Chat: 1, Staff: "ben", To: "sally", Value: "left"})
+			text, _ := EventForXMPP(r, "sally", desk.Event{Kind: kind, Chat: 1, Staff: "ben", To: "sally", Value: "left"})
 			if strings.Contains(text, "  ") || strings.HasPrefix(text, " ") || (text != "" && text[:1] != strings.ToUpper(text[:1])) {
 				t.Errorf("%s: got %q, want a capitalised sentence without stray spaces", kind, text)
 			}
@@ -449,7 +449,7 @@ func TestBanScopeText(t *testing.T) {
 		all := s.events(0)
 
 		s.read(staff("sally"), func(r desk.Reader) error {
-			if got, _ := EventLine(r, "sally", all[len(all)-1]); !MayTell("sally", all[len(all)-1]) || !strings.Contains(got, want) {
+			if got, _ := EventForXMPP(r, "sally", all[len(all)-1]); !MayHaveEventText("sally", all[len(all)-1]) || !strings.Contains(got, want) {
 				t.Errorf("she reads %q, want %q", got, want)
 			}
 			return nil

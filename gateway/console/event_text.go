@@ -42,9 +42,9 @@ func backupProblemText(v eventView) string {
 	return "The desk's nightly backup has a problem: " + strings.TrimRight(b.Problem, ".") + ". See the Nodes page for details."
 }
 
-// LeftText explains that the patron has left or is offline, and how a reply will reach them. It
+// PatronLeftText explains that the patron has left or is offline, and how a reply will reach them. It
 // returns "" if the patron is connected.
-func LeftText(r desk.Reader, chat *desk.Chat) string {
+func PatronLeftText(r desk.Reader, chat *desk.Chat) string {
 	text, unreachable := absenceText(r, chat, fmt.Sprint("chat ", chat.Number))
 	if unreachable {
 		text += "\nAdd their address: !email EMAIL"
@@ -52,8 +52,8 @@ func LeftText(r desk.Reader, chat *desk.Chat) string {
 	return text
 }
 
-// LeftOnPage is like LeftText, worded for the web UI.
-func LeftOnPage(r desk.Reader, chat *desk.Chat) string {
+// PatronLeftForWeb is like PatronLeftText, worded for the web UI.
+func PatronLeftForWeb(r desk.Reader, chat *desk.Chat) string {
 	text, unreachable := absenceText(r, chat, "the chat")
 	if unreachable {
 		text += " If you know the address, add it."
@@ -61,7 +61,7 @@ func LeftOnPage(r desk.Reader, chat *desk.Chat) string {
 	return text
 }
 
-// absenceText implements LeftText. chatName refers to the chat. unreachable reports that a reply would
+// absenceText implements PatronLeftText. chatName refers to the chat. unreachable reports that a reply would
 // be emailed if the chat had an address.
 func absenceText(r desk.Reader, chat *desk.Chat, chatName string) (text string, unreachable bool) {
 	left, to, _, err := r.RepliesByMail(chat.Number)
@@ -69,7 +69,7 @@ func absenceText(r desk.Reader, chat *desk.Chat, chatName string) (text string, 
 		return "", false
 	}
 
-	who := wording.Capital(patronInSentence(chat))
+	who := wording.Capitalize(patronInSentence(chat))
 	absent := fmt.Sprintf("%s is offline in %s and may come back.", who, chatName)
 	if chat.Left() {
 		absent = fmt.Sprintf("%s has left %s.", who, chatName)
@@ -102,11 +102,11 @@ func patronGoneText(v eventView) string {
 	case v.webUI || text == "":
 		return text
 	case !isOwner(v.chat, v.me) || !v.chat.Answered:
-		return LeftText(v.r, v.chat)
+		return PatronLeftText(v.r, v.chat)
 	}
 
 	if v.r.Waiter(v.chat).Since != 0 || v.chat.Unreachable() || hasPendingTicket(v.r, v.chat.Number) {
-		text = LeftText(v.r, v.chat)
+		text = PatronLeftText(v.r, v.chat)
 	}
 
 	text += "\nClose it if you have finished: !close"
@@ -177,8 +177,8 @@ func dutyChangedText(v eventView) string {
 	return text
 }
 
-// LostOffline reports whether e released a chat because its owner, me, was offline.
-func LostOffline(me string, e desk.Event) bool {
+// ReleasedWhileOffline reports whether e released a chat because its owner, me, was offline.
+func ReleasedWhileOffline(me string, e desk.Event) bool {
 	return e.Kind == desk.ChatReleased && e.Staff == me && e.Value == desk.ValueOperatorLost
 }
 
@@ -187,7 +187,7 @@ func LostOffline(me string, e desk.Event) bool {
 func lostText(v eventView) string {
 	const offline = "You were offline, so chat $chat "
 	switch {
-	case !LostOffline(v.me, v.e):
+	case !ReleasedWhileOffline(v.me, v.e):
 		return ""
 	case v.chat == nil:
 		return v.expand(offline + "is no longer yours.")
@@ -199,7 +199,7 @@ func lostText(v eventView) string {
 		return v.expand(offline + "went back to the queue and has since ended.")
 	}
 
-	return v.expand(offline+"is now assigned to ") + Names(v.r)(v.chat.Owner) + "."
+	return v.expand(offline+"is now assigned to ") + PublicNames(v.r)(v.chat.Owner) + "."
 }
 
 // ReconnectText renders a ComponentLinkRestored event. It tells a staff member who reconnects which message the
@@ -229,7 +229,7 @@ func ReconnectText(r desk.Reader, me string, e desk.Event) (string, error) {
 	}
 	if e.MessageNumber == 0 {
 		return fmt.Sprintf("%s%s has received nothing from you yet. If you have just written something, "+resend,
-			prefix, wording.Capital(patronInSentence(chat))), nil
+			prefix, wording.Capitalize(patronInSentence(chat))), nil
 	}
 
 	m, err := r.ChatMessage(e.Chat, e.MessageNumber)
@@ -238,12 +238,12 @@ func ReconnectText(r desk.Reader, me string, e desk.Event) (string, error) {
 	}
 	if next >= 0 { // quote the next message too, so that it isn't resent
 		return fmt.Sprintf("%s%s received %s and then %s. If you wrote anything between them, "+resend,
-			prefix, wording.Capital(patronInSentence(chat)), quote(m), quote(since[next])), nil
+			prefix, wording.Capitalize(patronInSentence(chat)), quote(m), quote(since[next])), nil
 	}
 
 	whose := "from you"
 	if m.By != me {
-		whose = "from " + inline(Names(r)(m.By), 40)
+		whose = "from " + inline(PublicNames(r)(m.By), 40)
 	}
 	return fmt.Sprintf("%sThe last message that %s received is %s: %s. If you wrote anything after it, "+resend,
 		prefix, patronInSentence(chat), whose, quote(m)), nil

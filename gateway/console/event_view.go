@@ -46,13 +46,13 @@ func (v eventView) variable(name string) string {
 	switch name {
 	case "open":
 		if v.inChat() || v.ownTicket() { // they may read it in the chat or ticket, where a bare number is text
-			return Step{Label: "Open it", Command: v.expand("!history $ticket"), Bot: v.inChat()}.String()
+			return NextStep{Label: "Open it", Command: v.expand("!history $ticket"), Bot: v.inChat()}.String()
 		}
 		return v.expand("Reply $ticket to open it")
 	case "staff":
-		return Names(v.r)(v.e.Staff)
+		return PublicNames(v.r)(v.e.Staff)
 	case "to":
-		return Names(v.r)(v.e.To)
+		return PublicNames(v.r)(v.e.To)
 	case "chat":
 		return fmt.Sprint(v.e.Chat)
 	case "heading": // chat number, patron and department
@@ -69,7 +69,7 @@ func (v eventView) variable(name string) string {
 		}
 		return ": " + quoted(v.chat.Offer.Why, desk.MaxText)
 	case "offered": // recipient of the transfer offer
-		return Names(v.r)(v.chat.Offer.To)
+		return PublicNames(v.r)(v.chat.Offer.To)
 	case "ticket":
 		return fmt.Sprint(v.e.Ticket)
 	case "about": // ticket number, patron and subject
@@ -82,12 +82,12 @@ func (v eventView) variable(name string) string {
 	case "team": // a forward's recipient
 		return ticketPatronName(v.ticket)
 	case "keeper": // the assignee who is out of office
-		return Names(v.r)(v.ticket.KeptFor)
+		return PublicNames(v.r)(v.ticket.KeptFor)
 	case "cover": // who covers for the absent assignee
 		if v.e.To == "" {
 			return "your department"
 		}
-		return Names(v.r)(v.e.To)
+		return PublicNames(v.r)(v.e.To)
 	case "subject":
 		return inline(v.ticket.Subject, 60)
 	case "title": // the subject, longer
@@ -107,7 +107,7 @@ func (v eventView) variable(name string) string {
 	case "patron":
 		return patronInSentence(v.chat)
 	case "Patron": // at the start of a sentence
-		return wording.Capital(patronInSentence(v.chat))
+		return wording.Capitalize(patronInSentence(v.chat))
 	case "caller":
 		return patronName(v.chat)
 	case "email":
@@ -240,7 +240,7 @@ func (v eventView) wroteAgain() bool { return v.inChat() && v.chat.PatronSeq > v
 
 // waitsForPatron reports whether the viewer owns the chat and the patron is still connected. A
 // separate event reports that a patron has left.
-func (v eventView) waitsForPatron() bool { return v.ownChat() && LeftText(v.r, v.chat) == "" }
+func (v eventView) waitsForPatron() bool { return v.ownChat() && PatronLeftText(v.r, v.chat) == "" }
 
 // redactedByOther reports whether a colleague redacted text. It excludes erasures, which are bulk
 // operations without an author, and corrections, which are already visible.

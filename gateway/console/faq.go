@@ -68,7 +68,7 @@ func readFAQ(inv *invocation, v formValues) string {
 }
 
 // useFAQs searches the FAQs, or shows, sends or links one from the current list.
-func useFAQs(cc *commandContext, inv invocation) Answer {
+func useFAQs(cc *commandContext, inv invocation) Response {
 	if len(inv.items) == 1 {
 		return cc.useFAQ(inv, inv.items[0], normalizeWord(inv.args))
 	}
@@ -119,7 +119,7 @@ func useFAQs(cc *commandContext, inv invocation) Answer {
 func isFAQAction(word string) bool { return word == "show" || word == "link" }
 
 // searchFAQs lists the FAQs that match the command's arguments.
-func (cc *commandContext) searchFAQs(inv invocation) Answer {
+func (cc *commandContext) searchFAQs(inv invocation) Response {
 	hits := cc.findFAQs(inv)
 	building := cc.opts.FAQs != nil && cc.opts.FAQs.Building()
 	if len(hits) == 0 && building {
@@ -141,7 +141,7 @@ func (cc *commandContext) searchFAQs(inv invocation) Answer {
 }
 
 // listFAQs makes hits, which must not be empty, the current list.
-func (cc *commandContext) listFAQs(inv invocation, hits []desk.FAQHit, summary string) Answer {
+func (cc *commandContext) listFAQs(inv invocation, hits []desk.FAQHit, summary string) Response {
 	l := &numberedList{kind: faqList, target: inv.number()}
 	for _, h := range hits[:min(len(hits), maxFAQs)] {
 		l.entries = append(l.entries, listEntry{
@@ -161,7 +161,7 @@ func (cc *commandContext) listFAQs(inv invocation, hits []desk.FAQHit, summary s
 
 	send := cc.step(inv.publishLabel("the first"), "faq", inv.number()).withArgs("1")
 	return cc.withList(l, cc.answerf("%s", summary)).
-		withSteps(send, Step{Label: inv.publishLabel("its link"), Command: send.Command + " link"})
+		withSteps(send, NextStep{Label: inv.publishLabel("its link"), Command: send.Command + " link"})
 }
 
 func (cc *commandContext) findFAQs(inv invocation) (hits []desk.FAQHit) {
@@ -184,7 +184,7 @@ func (cc *commandContext) faqLibraries(inv invocation) []string {
 }
 
 // useFAQ shows, sends or links an FAQ. Without a chat it can only be shown.
-func (cc *commandContext) useFAQ(inv invocation, slug, action string) Answer {
+func (cc *commandContext) useFAQ(inv invocation, slug, action string) Response {
 	q := find(cc, func(r desk.Reader) (*desk.FAQ, error) { return r.FAQ(slug) })
 	if q != nil && q.State == desk.FAQStaffOnly {
 		return cc.showStaffFAQ(inv, q, action)
@@ -204,7 +204,7 @@ func (cc *commandContext) useFAQ(inv invocation, slug, action string) Answer {
 	case inv.number() == 0 && action == "link":
 		return cc.answerf("%s %s", inline(q.Question, 200), link)
 	case inv.number() == 0 || action == "show":
-		return cc.previewFAQ(inv, q, wording.Cut(text, maxAnswerLen))
+		return cc.previewFAQ(inv, q, wording.Truncate(text, maxAnswerLen))
 	case action == "link":
 		return cc.publish(inv, wording.OneLine(q.Question)+" "+link)
 	}
@@ -232,7 +232,7 @@ func (inv invocation) publishMarker() string {
 }
 
 // previewFAQ shows an FAQ's text, and says how to send it.
-func (cc *commandContext) previewFAQ(inv invocation, q *desk.FAQ, text string) Answer {
+func (cc *commandContext) previewFAQ(inv invocation, q *desk.FAQ, text string) Response {
 	position := 0
 	if l := cc.listWithEntry(faqList, 1); l != nil {
 		position = 1 + slices.IndexFunc(l.entries, func(e listEntry) bool { return e.value == q.Slug })

@@ -54,17 +54,17 @@ func TestPartnersSendTheRightFAQ(t *testing.T) {
 	}
 
 	c := New(s, s.Now, Options{FAQs: perLibraryFAQs{}})
-	at := Place{Chat: result.Chat}
+	at := Conversation{Chat: result.Chat}
 	for _, x := range []struct {
-		place      Place
+		place      Conversation
 		body, want string
 	}{
-		{Place{}, "faq renew", "1 FAQ:"},
-		{Place{}, "faq 1 1", "that FAQ belongs to another library"},
+		{Conversation{}, "faq renew", "1 FAQ:"},
+		{Conversation{}, "faq 1 1", "that FAQ belongs to another library"},
 		{at, "!faq renew", "1 FAQ:"},
 		{at, "!faq 1", ""},
 	} {
-		a, err := c.Handle(t.Context(), Input{Actor: sam, Place: x.place, Body: x.body})
+		a, err := c.Handle(t.Context(), Input{Actor: sam, Conversation: x.place, Body: x.body})
 		if err != nil || !strings.Contains(a.Text, x.want) {
 			t.Errorf("%q: %q, %v, want %q", x.body, a.Text, err, x.want)
 		}

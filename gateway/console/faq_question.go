@@ -40,5 +40,5 @@ func (c *Console) FAQHint(ctx context.Context, actor desk.Actor, chat uint64) st
 	if !likely || cc.inDanger(invocation{chat: chat}) {
 		return ""
 	}
-	return Step{Label: "FAQs that may help", Command: "!faq"}.String()
+	return NextStep{Label: "FAQs that may help", Command: "!faq"}.String()
 }

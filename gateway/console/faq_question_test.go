@@ -10,7 +10,7 @@ import (
 )
 
 type proposedFAQs struct {
-	Answers
+	AnswerSuggester
 	found []desk.SuggestedAnswer
 }
 

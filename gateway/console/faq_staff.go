@@ -54,8 +54,8 @@ func (cc *commandContext) withStaffFAQs(hits []desk.FAQHit, number uint64, text 
 }
 
 // showStaffFAQ shows a staff-only FAQ, whatever the action. No command sends one.
-func (cc *commandContext) showStaffFAQ(inv invocation, q *desk.FAQ, action string) Answer {
-	text := staffOnlyMark + wording.OneLine(q.Question) + "\n" + wording.Cut(markdown.Text(q.Answer, ""), maxAnswerLen)
+func (cc *commandContext) showStaffFAQ(inv invocation, q *desk.FAQ, action string) Response {
+	text := staffOnlyMark + wording.OneLine(q.Question) + "\n" + wording.Truncate(markdown.Text(q.Answer, ""), maxAnswerLen)
 	if inv.number() != 0 && action != "show" {
 		return cc.refusef(inv.publishMarker(), "that FAQ is for staff only.\n%s", text)
 	}

@@ -39,7 +39,7 @@ func TestStaffOnlyFAQIsShownButNeverSent(t *testing.T) {
 		{"!faq 1 link", "for staff only"},
 		{"!1", "Zanzibar"},
 	} {
-		got, err := c.Handle(t.Context(), Input{Actor: nils, Place: Place{Chat: result.Chat}, Body: step[0]})
+		got, err := c.Handle(t.Context(), Input{Actor: nils, Conversation: Conversation{Chat: result.Chat}, Body: step[0]})
 		if err != nil || !strings.Contains(fmt.Sprint(got), step[1]) {
 			t.Errorf("%s: got %v, %v; want %q", step[0], got, err, step[1])
 		}

@@ -37,7 +37,7 @@ func fieldsCommand() *command {
 
 // formCommand returns the command that a form names, or nil.
 func (cc *commandContext) formCommand(name string) *command {
-	if name == FieldsCommand && cc.in.Place.Chat != 0 {
+	if name == FieldsCommand && cc.in.Conversation.Chat != 0 {
 		return fieldsCommand()
 	}
 	return cc.grammar.lookup(name)
@@ -46,7 +46,7 @@ func (cc *commandContext) formCommand(name string) *command {
 // PageCommands is like Commands, for a chat in the browser. There, FieldsCommand replaces the commands
 // that set one field.
 func (c *Console) PageCommands(ctx context.Context, actor desk.Actor, chat uint64) []CommandInfo {
-	commands := c.commands(ctx, actor, Place{Chat: chat}, fieldsCommand())
+	commands := c.commands(ctx, actor, Conversation{Chat: chat}, fieldsCommand())
 	return slices.DeleteFunc(commands, func(x CommandInfo) bool { return x.Name == "set" || x.Name == "scale" })
 }
 
@@ -95,7 +95,7 @@ func readChangedFields(inv *invocation, v formValues) string {
 	return ""
 }
 
-func saveFields(cc *commandContext, inv invocation) Answer {
+func saveFields(cc *commandContext, inv invocation) Response {
 	d := cc.department(inv)
 	if d == nil {
 		return cc.notFound(inv)
@@ -121,9 +121,9 @@ func saveFields(cc *commandContext, inv invocation) Answer {
 		labels = append(labels, f.Title())
 	}
 
-	answer := cc.do(inv, &desk.TagChat{Chat: inv.chat, Fields: changes}, "Not saved")
+	response := cc.do(inv, &desk.TagChat{Chat: inv.chat, Fields: changes}, "Not saved")
 	if len(changes) == 0 {
-		return answer.withText("No field was changed.")
+		return response.withText("No field was changed.")
 	}
-	return answer.withText("Saved: %s", withFullStop(wording.List(labels)))
+	return response.withText("Saved: %s", withFullStop(wording.List(labels)))
 }

@@ -60,7 +60,7 @@ func (cc *commandContext) chatFiles(chat *desk.Chat) (out []string) {
 			case cc.me():
 				whose = "Your file"
 			default:
-				whose = "File from " + Names(r)(f.Owner)
+				whose = "File from " + PublicNames(r)(f.Owner)
 			}
 
 			line := whose + ": " + fileLabel(f)
@@ -159,7 +159,7 @@ func (cc *commandContext) keepUpload(text string) {
 }
 
 // showUploadPage answers with the URL of an upload page, for XMPP clients that can't send files.
-func showUploadPage(cc *commandContext, inv invocation) Answer {
+func showUploadPage(cc *commandContext, inv invocation) Response {
 	if cc.opts.Files == nil {
 		return cc.refusef(notDone, "file sharing isn't available on this desk.")
 	}
@@ -187,12 +187,12 @@ func showUploadPage(cc *commandContext, inv invocation) Answer {
 func FileRefused(r desk.Reader, err *desk.Error, me string, chat uint64, name string, now desk.Time) string {
 	att := attempt{
 		me:      me,
-		place:   Place{Chat: chat},
+		place:   Conversation{Chat: chat},
 		chat:    chat,
 		command: "upload",
 		failure: notSent,
 	}
 
 	text, next := att.explain(r, err, now)
-	return Answer{Text: text + " Your file: " + quoted(name, 120), Next: next}.Written()
+	return Response{Text: text + " Your file: " + quoted(name, 120), Next: next}.Written()
 }

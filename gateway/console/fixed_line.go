@@ -22,7 +22,7 @@ func parseSlotMode(args string) (fixed, ok bool) {
 
 // setSlotMode sets whether the sender's new chats use chat slots (desk.ChatSlots) or one JID each.
 // Without a valid argument it shows the current mode.
-func setSlotMode(cc *commandContext, inv invocation) Answer {
+func setSlotMode(cc *commandContext, inv invocation) Response {
 	fixed, ok := parseSlotMode(inv.args)
 	if !ok {
 		current := "Each of your chats is a separate contact."
@@ -38,12 +38,12 @@ func setSlotMode(cc *commandContext, inv invocation) Answer {
 		return cc.answerf("%s", current).withSteps(other)
 	}
 
-	answer := cc.do(inv, &desk.SetSlotMode{Fixed: fixed}, "Not changed")
+	response := cc.do(inv, &desk.SetSlotMode{Fixed: fixed}, "Not changed")
 	if fixed {
-		return answer.withText("From now on, the chats you claim appear on %s. Your open chats stay where they are.",
+		return response.withText("From now on, the chats you claim appear on %s. Your open chats stay where they are.",
 			cc.slotNames())
 	}
-	return answer.withText("From now on, each chat you claim is a separate contact. Your open chats stay where they are.")
+	return response.withText("From now on, each chat you claim is a separate contact. Your open chats stay where they are.")
 }
 
 // slotNames lists the chat slots as they appear in the roster.
@@ -74,7 +74,7 @@ func (cc *commandContext) resolveSlot() (why string) {
 		return "this chat slot is empty"
 	}
 
-	cc.in.Place.Chat = u.Chat
+	cc.in.Conversation.Chat = u.Chat
 	if cc.in.Saw == nil || cc.in.Saw(*u) {
 		return ""
 	}
@@ -90,16 +90,16 @@ func (cc *commandContext) resolveSlot() (why string) {
 // hasn't seen yet, and "" otherwise.
 func (c *Console) UnseenChat(ctx context.Context, in Input) string {
 	cc := c.newContext(ctx, in)
-	if why := cc.resolveSlot(); cc.in.Place.Chat != 0 && cc.err == nil {
+	if why := cc.resolveSlot(); cc.in.Conversation.Chat != 0 && cc.err == nil {
 		return why
 	}
 	return ""
 }
 
 // rejectSlotInput answers input that resolveSlot rejected. Text is held if the slot has a chat.
-func (cc *commandContext) rejectSlotInput(why string) Answer {
+func (cc *commandContext) rejectSlotInput(why string) Response {
 	p := cc.grammar.parse(cc.in.Body, false, cc.in.Reply)
-	chat := cc.in.Place.Chat
+	chat := cc.in.Conversation.Chat
 	typed := cc.displayText(cc.in.Body)
 	switch p.kind {
 	case kindText, kindAmbiguous, kindHeld:
@@ -110,7 +110,7 @@ func (cc *commandContext) rejectSlotInput(why string) Answer {
 		}
 
 		if _, posted := cc.checkDelayed(chat, p.text); posted { // clients resend unacknowledged messages
-			return Answer{Posted: true, Chat: chat}
+			return Response{Posted: true, Chat: chat}
 		}
 		return cc.withUnsent(cc.hold(p.text, holdSlotChanged, refusal(notSent, why+".")), p.text, "Send it to the patron there")
 	case kindEmpty:
@@ -124,7 +124,7 @@ func (cc *commandContext) rejectSlotInput(why string) Answer {
 }
 
 // freeSlotAnswer answers input in a free slot with failure and a hint on getting the next chat.
-func (cc *commandContext) freeSlotAnswer(failure string) Answer {
+func (cc *commandContext) freeSlotAnswer(failure string) Response {
 	s := cc.snapshot()
 	if found := s.filterChats(isWaiting); len(found) > 0 {
 		return cc.answerf("%s %s.", failure, waitingCountText(len(found))).

@@ -33,13 +33,13 @@ type formView struct {
 }
 
 // Commands returns the actor's menu at place, in help order. Form may accept other commands too.
-func (c *Console) Commands(ctx context.Context, actor desk.Actor, place Place) []CommandInfo {
-	return c.commands(ctx, actor, place)
+func (c *Console) Commands(ctx context.Context, actor desk.Actor, conversation Conversation) []CommandInfo {
+	return c.commands(ctx, actor, conversation)
 }
 
 // commands lists those of the table's commands, and of more, that are offered at place.
-func (c *Console) commands(ctx context.Context, actor desk.Actor, place Place, more ...*command) []CommandInfo {
-	cc := c.newContext(ctx, Input{Actor: actor, Place: place})
+func (c *Console) commands(ctx context.Context, actor desk.Actor, conversation Conversation, more ...*command) []CommandInfo {
+	cc := c.newContext(ctx, Input{Actor: actor, Conversation: conversation})
 	s := cc.minimalSnapshot()
 	if cc.err != nil {
 		return nil
@@ -63,28 +63,28 @@ func (c *Console) commands(ctx context.Context, actor desk.Actor, place Place, m
 
 // Form returns a command's form. If the command is unknown or unavailable at place, the error is a
 // *desk.Error with code NotFound.
-func (c *Console) Form(ctx context.Context, actor desk.Actor, place Place, name string) (Form, error) {
-	cc := c.newContext(ctx, Input{Actor: actor, Place: place})
+func (c *Console) Form(ctx context.Context, actor desk.Actor, conversation Conversation, name string) (Form, error) {
+	cc := c.newContext(ctx, Input{Actor: actor, Conversation: conversation})
 	s := &formView{snapshot: cc.snapshot()}
 	cmd := cc.formCommand(name)
 	switch {
 	case cc.err != nil:
 		return Form{}, cc.err
-	case cmd != nil && cmd.sendsHeld && place.Chat != 0 && s.held == nil:
+	case cmd != nil && cmd.sendsHeld && conversation.Chat != 0 && s.held == nil:
 		return Form{}, &desk.Error{Code: desk.NotFound, Field: desk.FieldHeld}
 	case cmd == nil || !s.allows(cmd):
 		return Form{}, &desk.Error{Code: desk.NotFound, Field: desk.FieldCommand}
 	}
 
-	f := Form{Title: s.label(cmd), Instructions: cmp.Or(cmd.intro, wording.Capital(cmd.help)+".")}
+	f := Form{Title: s.label(cmd), Instructions: cmp.Or(cmd.intro, wording.Capitalize(cmd.help)+".")}
 	if s.marksAnswered(cmd) {
 		f.Instructions = "Marks the chat as answered."
 	}
 
 	switch {
-	case place.Ticket != 0:
+	case conversation.Ticket != 0:
 		s.formTickets = []*desk.Ticket{s.ticket}
-	case place.Chat != 0:
+	case conversation.Chat != 0:
 		s.formChats = []*desk.Chat{s.chat}
 	case s.needsTarget(cmd):
 		s.formChats = s.chatsFor(cmd)
@@ -140,7 +140,7 @@ func (s *formView) targetField(cmd *command) Field {
 
 // Submit runs a command with submitted form values, keyed by Field.Var. It ignores in.Body and
 // in.Reply. Errors are as for Handle.
-func (c *Console) Submit(ctx context.Context, in Input, name string, filled map[string][]string) (Answer, error) {
+func (c *Console) Submit(ctx context.Context, in Input, name string, filled map[string][]string) (Response, error) {
 	in.Body = ""
 	in.Reply = false
 	cc := c.newContext(ctx, in)
@@ -153,7 +153,7 @@ func (c *Console) Submit(ctx context.Context, in Input, name string, filled map[
 	return a, err
 }
 
-func (cc *commandContext) submit(name string, v formValues) Answer {
+func (cc *commandContext) submit(name string, v formValues) Response {
 	cmd := cc.formCommand(name)
 	if cmd == nil || cmd.hidden {
 		return cc.explainRefusal(&desk.Error{Code: desk.NotFound, Field: desk.FieldCommand}, attempt{})
@@ -169,7 +169,7 @@ func (cc *commandContext) submit(name string, v formValues) Answer {
 		}
 		inv.chat = uint64(n)
 	default:
-		inv.chat = cc.in.Place.number()
+		inv.chat = cc.in.Conversation.number()
 	}
 
 	if why := cc.resolveNumber(&inv); why != "" {

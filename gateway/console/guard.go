@@ -107,7 +107,7 @@ func (cc *commandContext) loneEverydayCommand(line string) *command {
 		return nil
 	}
 
-	inv := invocation{cmd: cc.grammar.byName[word], chat: cc.in.Place.number()}
+	inv := invocation{cmd: cc.grammar.byName[word], chat: cc.in.Conversation.number()}
 	if sender := cc.sender(); sender == nil || sender.Role < inv.cmd.minRole || cc.resolveNumber(&inv) != "" {
 		return nil
 	}
@@ -134,7 +134,7 @@ func cutLeadingWord(line string) (word, rest string) {
 
 // argumentNames returns the names of colleagues and departments, and the current chat's or ticket's tags.
 func (cc *commandContext) argumentNames() (names []string) {
-	if g := cc.taggable(invocation{chat: cc.in.Place.Chat, ticket: cc.in.Place.Ticket}); g != nil {
+	if g := cc.taggable(invocation{chat: cc.in.Conversation.Chat, ticket: cc.in.Conversation.Ticket}); g != nil {
 		names = slices.Concat(g.applied, g.allowed)
 	}
 

@@ -23,7 +23,7 @@ var (
 // it is an ordinary sentence in the web UI. Staff have buttons there, and seldom type commands.
 // hasArgument is the result of startsWithArgument.
 func (cc *commandContext) isSentenceOnPage(line, command string, hasArgument bool) bool {
-	if !cc.onPages || cc.in.Place.Chat == 0 || !sentenceStartRE.MatchString(line) || labelRE.MatchString(line) {
+	if !cc.onPages || cc.in.Conversation.Chat == 0 || !sentenceStartRE.MatchString(line) || labelRE.MatchString(line) {
 		return false
 	}
 	if command == "urgent" || (command == "transfer" && hasArgument) {
@@ -41,7 +41,7 @@ func (cc *commandContext) isSentenceOnPage(line, command string, hasArgument boo
 // third person. After the first word a name must be capitalised, because of names such as Will.
 func (cc *commandContext) namesColleagueOrPatron(text string) bool {
 	names := cc.colleagueNames()
-	if chat, _ := cc.chat(cc.in.Place.Chat); chat != nil {
+	if chat, _ := cc.chat(cc.in.Conversation.Chat); chat != nil {
 		names = append(names, slices.DeleteFunc(nameWords(chat.Name), func(name string) bool { return addressesByName(text, name) })...)
 	}
 

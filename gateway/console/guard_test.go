@@ -24,7 +24,7 @@ func TestPhoneKeyboardDoesNotLeakCommands(t *testing.T) {
 		"assign ben fraud or theft", "note that this user has been warned", "search her fines",
 		"close renewals", "lookup Ada Quill", "email mia@example.org", "redact 4711", "off 2h",
 	} {
-		for _, body := range []string{typed, wording.Capital(typed), wording.Capital(typed) + ". "} {
+		for _, body := range []string{typed, wording.Capitalize(typed), wording.Capitalize(typed) + ". "} {
 			n++
 			if a := handle(t, c, chatInput("sally", body, n)); !a.Held {
 				t.Errorf("%q: got posted %v, want it held", body, a.Posted)
@@ -143,10 +143,10 @@ func TestReleaseInTicketOnlyAddsToDraft(t *testing.T) {
 	s, c := newClaimedDesk(t)
 	addTicket3(s)
 
-	var a Answer
+	var a Response
 	for i, body := range []string{"note she owes fines", "Hello", "!1", "Note that we close at 5.", "!1", "!1", "!reply"} {
 		in := chatInput("sally", body, i)
-		in.Place = Place{Ticket: 3}
+		in.Conversation = Conversation{Ticket: 3}
 		a = handle(t, c, in)
 	}
 	if want := ":\nHello\nNote that we close at 5."; !strings.HasSuffix(a.Text, want) || s.countMails(3) != 0 {

@@ -47,7 +47,7 @@ func (c *Console) pageLink(path string) string {
 
 func ticketPath(number uint64) string { return fmt.Sprint("/tickets/", number) }
 
-func showHelp(cc *commandContext, inv invocation) Answer {
+func showHelp(cc *commandContext, inv invocation) Response {
 	first, more := cutWord(inv.args)
 	word := strings.TrimLeft(normalizeWord(first), "!")
 	cmd := cc.grammar.byName[word]
@@ -74,12 +74,12 @@ const numberHelp = "For a chat or ticket, put its number after the command, as i
 
 // explainAll lists all commands, grouped by topic. It omits optional arguments in order to fit one message.
 func (cc *commandContext) explainAll() string {
-	at := cc.in.Place
+	at := cc.in.Conversation
 	s := cc.snapshot()
 	var groups []string
 	for _, t := range topics {
 		if lines := cc.grammar.list(s, at, t, (*command).shortUsage); lines != "" {
-			groups = append(groups, wording.Capital(string(t))+":"+lines)
+			groups = append(groups, wording.Capitalize(string(t))+":"+lines)
 		}
 	}
 
@@ -93,7 +93,7 @@ func (cc *commandContext) explainAll() string {
 // explainTopic lists the commands of a topic.
 func (cc *commandContext) explainTopic(t topic) string {
 	usage := func(cmd *command) string { return cmd.usage(cc.atBot()) }
-	text := wording.Capital(string(t)) + ":" + cc.grammar.list(cc.snapshot(), cc.in.Place, t, usage)
+	text := wording.Capitalize(string(t)) + ":" + cc.grammar.list(cc.snapshot(), cc.in.Conversation, t, usage)
 	switch {
 	case t == topicColleagues && cc.in.Rooms != nil:
 		if rooms := cc.in.Rooms(); len(rooms) > 0 {
@@ -112,7 +112,7 @@ func (cc *commandContext) explainTopic(t topic) string {
 }
 
 // list returns one help line for each command of a topic that s.inHelp selects, and that is usable at a place.
-func (g *grammar) list(s *snapshot, at Place, t topic, usage func(*command) string) string {
+func (g *grammar) list(s *snapshot, at Conversation, t topic, usage func(*command) string) string {
 	var b strings.Builder
 	for i := range g.table {
 		if cmd := s.asOffered(&g.table[i]); s.inHelp(cmd) && cmd.usableAt(at) && cmd.topic == t {
@@ -123,7 +123,7 @@ func (g *grammar) list(s *snapshot, at Place, t topic, usage func(*command) stri
 }
 
 // usableAt reports whether the command supports this kind of place: chat, ticket or bot.
-func (cmd *command) usableAt(at Place) bool {
+func (cmd *command) usableAt(at Conversation) bool {
 	if at.isBot() || cmd.scope == scopeDesk {
 		return true
 	}
@@ -134,7 +134,7 @@ func (cmd *command) usableAt(at Place) bool {
 }
 
 // helpAt returns the command's description, preferring the ticket variant in a ticket.
-func (cmd *command) helpAt(at Place) string {
+func (cmd *command) helpAt(at Conversation) string {
 	if at.Ticket != 0 && cmd.ticket.help != "" {
 		return cmd.ticket.help
 	}

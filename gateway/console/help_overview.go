@@ -63,7 +63,7 @@ var (
 )
 
 // overview is the answer to !help without arguments.
-func (cc *commandContext) overview() Answer {
+func (cc *commandContext) overview() Response {
 	const (
 		commandsFollow = " Commands start with an exclamation mark:"
 		more           = "\nMore: !help all, or !help COMMAND"

@@ -33,7 +33,7 @@ func TestHelpIsShort(t *testing.T) {
 
 		"sally: !away": 6, "sally: !transcript": 6, "sally@1: !transcript": 6, "sally@t2: Hi; sally@t2: !clear": 6,
 	} {
-		if text := Mark + runScript(t, script).last.Written(); phoneLines(text) > limit {
+		if text := DeskPrefix + runScript(t, script).last.Written(); phoneLines(text) > limit {
 			t.Errorf("%s: got %d lines, want at most %d:\n%s", script, phoneLines(text), limit, text)
 		}
 	}

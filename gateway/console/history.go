@@ -24,7 +24,7 @@ const HistoryOffer = "This chat began before you came online on this device.\nSe
 
 // showHistory repeats the last lines of a chat, with their age so that they aren't mistaken for
 // new. Outside the chat's own window, it shows as much of the transcript as fits in a message.
-func showHistory(cc *commandContext, inv invocation) Answer {
+func showHistory(cc *commandContext, inv invocation) Response {
 	chat, _ := cc.chat(inv.chat)
 	if chat == nil {
 		return cc.notFound(inv)
@@ -33,7 +33,7 @@ func showHistory(cc *commandContext, inv invocation) Answer {
 	messages := read(cc, func(r desk.Reader) ([]*desk.ChatMessage, error) { return r.ChatMessages(chat.Number, 0, 0) })
 	department := get(cc, func(r desk.Reader) string { return departmentLabel(r, cc.me(), chat.Department) })
 	heading := fmt.Sprintf("Transcript of chat %s:", chatTitle(chat, department))
-	if chat.Number == cc.in.Place.Chat {
+	if chat.Number == cc.in.Conversation.Chat {
 		heading = "Earlier messages:"
 		messages = messages[max(0, len(messages)-historyLines):]
 	}
@@ -45,7 +45,7 @@ func showHistory(cc *commandContext, inv invocation) Answer {
 	transcript := get(cc, func(r desk.Reader) []string {
 		fit, omitted := tailThatFits(len(messages), func(i int) string {
 			m := messages[i]
-			return cc.agePrefix(m) + speaker(chat, m, Names(r)) + ": " + indented(ChatMessageText(r, m))
+			return cc.agePrefix(m) + speaker(chat, m, PublicNames(r)) + ": " + indented(ChatMessageText(r, m))
 		})
 
 		cc.dropRepeatedAges(fit, messages[omitted:])

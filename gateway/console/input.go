@@ -10,30 +10,30 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// Place identifies the conversation in which input was typed: a chat, a ticket or, for the zero
+// Conversation identifies the conversation in which input was typed: a chat, a ticket or, for the zero
 // value, the desk's bot. At most one field is set.
-type Place struct{ Chat, Ticket uint64 }
+type Conversation struct{ Chat, Ticket uint64 }
 
-func (p Place) isBot() bool { return p == Place{} }
+func (p Conversation) isBot() bool { return p == Conversation{} }
 
 // number returns the chat or ticket number, which share one sequence, or 0 for the bot.
-func (p Place) number() uint64 { return p.Chat + p.Ticket }
+func (p Conversation) number() uint64 { return p.Chat + p.Ticket }
 
 // Input is one message from a staff member.
 type Input struct {
-	Actor  desk.Actor          // desk.StaffActor(account, session)
-	Key    desk.IdempotencyKey // the stanza's idempotency key, passed to the resulting desk command
-	Place  Place
-	Slot   uint64 // chat slot in which it was typed, or 0; the slot's chat overrides Place
-	ID     string // stanza ID
-	Resend string // see desk.PostChatMessage.Resend
-	Body   string // without reply fallbacks (XEP-0461, XEP-0428): the front end has removed them
-	Reply  bool   // the message had a reply element (XEP-0461)
-	Pasted bool   // part of a multi-line paste, and therefore never run as a command
+	Actor        desk.Actor          // desk.StaffActor(account, session)
+	Key          desk.IdempotencyKey // the stanza's idempotency key, passed to the resulting desk command
+	Conversation Conversation
+	Slot         uint64 // chat slot in which it was typed, or 0; the slot's chat overrides Conversation
+	ID           string // stanza ID
+	Resend       string // see desk.PostChatMessage.Resend
+	Body         string // without reply fallbacks (XEP-0461, XEP-0428): the front end has removed them
+	Reply        bool   // the message had a reply element (XEP-0461)
+	Pasted       bool   // part of a multi-line paste, and therefore never run as a command
 	// UniqueKey says that Key identifies the message across connections. A command that may change something
 	// then always uses up Key, so that the front end can recognise a repeat.
 	UniqueKey bool
-	// Previews says that the front end shows Answer.Preview, so a word is never redacted without one.
+	// Previews says that the front end shows Response.Preview, so a word is never redacted without one.
 	Previews bool
 	// ReplyTo is the message replied to. It is only used if Reply is set.
 	ReplyTo ReplyTarget
@@ -63,9 +63,9 @@ func (in Input) ackedSeq(chat uint64) uint64 {
 	return in.Got(chat)
 }
 
-// Answer is the console's response to the sender. XMPP front ends render it with Written, and the
+// Response is the console's response to the sender. XMPP front ends render it with Written, and the
 // web UI with OnPage and Buttons.
-type Answer struct {
+type Response struct {
 	Posted  bool        // the body was sent to the patron
 	Note    bool        // the body became a note
 	Held    bool        // the text is held back; !send sends it
@@ -75,7 +75,7 @@ type Answer struct {
 	Choices []string    // a numbered list, to be answered with "!N"
 	Keys    []string    // what to type for each of Choices; nil if they are numbered from 1
 	Pick    string      // the line below Choices that says how to pick one; may be empty
-	Next    []Step      // suggested follow-up commands
+	Next    []NextStep  // suggested follow-up commands
 	Chat    uint64      // the chat concerned, 0 = none
 	Ticket  uint64      // the ticket concerned, 0 = none
 	Open    uint64      // the ticket that the sender wants to open, 0 = none
@@ -102,9 +102,9 @@ type Answer struct {
 }
 
 // syntaxAt formats a command as it is typed at place: "!join" in a chat, "!join 42" at the bot.
-func syntaxAt(place Place, command string, chat uint64) string {
+func syntaxAt(conversation Conversation, command string, chat uint64) string {
 	command = "!" + command
-	if chat == 0 || chat == place.number() {
+	if chat == 0 || chat == conversation.number() {
 		return command
 	}
 	return fmt.Sprintf("%s %d", command, chat)
@@ -117,4 +117,4 @@ var lineEnds = strings.NewReplacer("\r\n", "\n", "\r", "\n", "\v", "\n", "\f", "
 func normalizeBody(body string) string { return lineEnds.Replace(strings.ToValidUTF8(body, "\uFFFD")) }
 
 // echoInput shortens a typed word or name for quoting in an answer.
-func echoInput(s string) string { return wording.Cut(wording.OneLine(s), 40) }
+func echoInput(s string) string { return wording.Truncate(wording.OneLine(s), 40) }

@@ -12,7 +12,7 @@ import (
 
 // undoOffer is the step with which the bot's latest answer to an account can be undone.
 type undoOffer struct {
-	step   Step
+	step   NextStep
 	at     desk.Time
 	action *undoableAction // nil if a bare !undo has to ask
 }
@@ -27,7 +27,7 @@ type undoableAction struct {
 
 // rememberUndo records how to undo an answer at the bot, or forgets the previous offer. After input in
 // another window, the offer is only repeated.
-func (cc *commandContext) rememberUndo(a Answer) {
+func (cc *commandContext) rememberUndo(a Response) {
 	if !cc.atBot() {
 		if offer, ok := cc.undoOffers.Peek(cc.me()); ok && offer.action != nil {
 			offer.action = nil
@@ -37,7 +37,7 @@ func (cc *commandContext) rememberUndo(a Answer) {
 	}
 
 	cc.undoOffers.Remove(cc.me())
-	steps := slices.DeleteFunc(slices.Clone(a.Next), func(step Step) bool {
+	steps := slices.DeleteFunc(slices.Clone(a.Next), func(step NextStep) bool {
 		undoes := strings.HasPrefix(step.Command, "!undo ") && !strings.HasSuffix(step.Command, " draft")
 		return !undoes && step.Command != "!record undo"
 	})
@@ -56,17 +56,17 @@ func (cc *commandContext) rememberUndo(a Answer) {
 }
 
 // impliedUndo returns the step that a bare !undo means after an answer that offers none, if there is one.
-func (cc *commandContext) impliedUndo(a Answer) []Step {
+func (cc *commandContext) impliedUndo(a Response) []NextStep {
 	undoable := a.Chat != 0 && slices.Contains([]string{"close", "close!", "tag", "release"}, cc.commandName(a))
 	explained := a.Ticket != 0 && cc.otherAction(a.Ticket) != "" // by refuseUndoOf
 	if a.Reply.Seq == 0 || (!undoable && !explained) {
 		return nil
 	}
-	return []Step{cc.step("Undo it", "undo", cmp.Or(a.Chat, a.Ticket))}
+	return []NextStep{cc.step("Undo it", "undo", cmp.Or(a.Chat, a.Ticket))}
 }
 
 // commandName returns the name of the command that a answers, or "".
-func (cc *commandContext) commandName(a Answer) string {
+func (cc *commandContext) commandName(a Response) string {
 	if cmd := cc.grammar.lookup(a.Command); cmd != nil {
 		return cmd.name
 	}
@@ -143,7 +143,7 @@ func (cc *commandContext) hasActedSince(cursor desk.Cursor) bool {
 }
 
 // withLastUndo repeats the latest offer in the answer to an !undo that lacks its number.
-func (cc *commandContext) withLastUndo(inv invocation, a Answer) Answer {
+func (cc *commandContext) withLastUndo(inv invocation, a Response) Response {
 	offer, ok := cc.lastUndoOffer(inv)
 	if !ok {
 		return a

@@ -48,7 +48,7 @@ func libraryCommands() []command {
 
 // correctPartner sends a correction to the partner library's staff member who answered a chat. It
 // writes the note first, so that a retry sends nothing twice.
-func correctPartner(cc *commandContext, inv invocation) Answer {
+func correctPartner(cc *commandContext, inv invocation) Response {
 	right := wording.OneLine(inv.args)
 	chat, d := cc.chat(inv.chat)
 	switch {
@@ -68,18 +68,18 @@ func correctPartner(cc *commandContext, inv invocation) Answer {
 		return cc.refusef(notSent, "%s.", tooLong)
 	}
 
-	answer, warning := cc.saveNote(inv, "Sent "+name+" a correction: "+right, "", notSent)
+	response, warning := cc.saveNote(inv, "Sent "+name+" a correction: "+right, "", notSent)
 	message := &desk.SendDirectMessage{To: chat.Owner, Body: text}
 	if _, refused := cc.propose(message, cc.deriveKey("wrong", chat.Owner)); refused != nil {
-		return answer.withText("The note was saved, but %s wasn't notified: %s.", name, wording.Refusal(refused, nil))
+		return response.withText("The note was saved, but %s wasn't notified: %s.", name, wording.Refusal(refused, nil))
 	}
 
-	answer.Text = name + " has been sent your correction, and it is saved as a note. If your library profile was misleading, a lead can update it."
-	return answer.withWarning(warning).withSteps(cc.step("See the library profile", "profile", inv.chat))
+	response.Text = name + " has been sent your correction, and it is saved as a note. If your library profile was misleading, a lead can update it."
+	return response.withWarning(warning).withSteps(cc.step("See the library profile", "profile", inv.chat))
 }
 
 // moveTicket permanently moves a ticket to another library, after the sender confirms.
-func moveTicket(cc *commandContext, inv invocation) Answer {
+func moveTicket(cc *commandContext, inv invocation) Response {
 	m := matchDepartment(inv.args, cc.snapshot().deptViews)
 	switch {
 	case inv.args == "":

@@ -92,12 +92,12 @@ const maxLists = 4096
 // listKey is the cache key of a numbered list. Each account has one list per conversation.
 type listKey struct {
 	account string
-	place   Place
+	place   Conversation
 }
 
 // currentList returns the sender's latest list in this conversation, or nil if it has expired.
 func (cc *commandContext) currentList() *numberedList {
-	if l, ok := cc.lists.Get(listKey{cc.me(), cc.in.Place}); ok && !cc.hasExpired(l.created) {
+	if l, ok := cc.lists.Get(listKey{cc.me(), cc.in.Conversation}); ok && !cc.hasExpired(l.created) {
 		return l
 	}
 	return nil
@@ -118,13 +118,13 @@ func (cc *commandContext) listWithEntry(kind listKind, n int) *numberedList {
 }
 
 // withList adds l to an answer and makes it the current list.
-func (cc *commandContext) withList(l *numberedList, a Answer) Answer {
+func (cc *commandContext) withList(l *numberedList, a Response) Response {
 	if cc.err == nil {
 		l.created = cc.clock()
 		l.stale = false
 		cc.listInUse = true
-		cc.lists.Add(listKey{cc.me(), cc.in.Place}, l)
-		cc.chatLists.Remove(listKey{cc.me(), cc.in.Place})
+		cc.lists.Add(listKey{cc.me(), cc.in.Conversation}, l)
+		cc.chatLists.Remove(listKey{cc.me(), cc.in.Conversation})
 	}
 
 	group := ""

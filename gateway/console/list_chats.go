@@ -59,7 +59,7 @@ func (row chatRow) text(department string, limit int) string {
 
 // listChats answers with a heading and rows, and makes those available to "!N". The rows are part of the
 // text, because the web UI shows them as lines instead of buttons.
-func (cc *commandContext) listChats(kind listKind, heading string, rows []chatRow, total int) Answer {
+func (cc *commandContext) listChats(kind listKind, heading string, rows []chatRow, total int) Response {
 	in, departments := cc.listDepartments(mapSlice(rows, func(row chatRow) string { return row.department }))
 	l := &numberedList{kind: kind, created: cc.clock()}
 	lines := []string{heading + in + ":"}
@@ -70,7 +70,7 @@ func (cc *commandContext) listChats(kind listKind, heading string, rows []chatRo
 
 	earlier := slices.DeleteFunc(cc.currentChatLists(), func(old *numberedList) bool { return old.kind == kind })
 	if cc.err == nil {
-		cc.chatLists.Add(listKey{cc.me(), cc.in.Place}, slices.Insert(earlier, 0, l))
+		cc.chatLists.Add(listKey{cc.me(), cc.in.Conversation}, slices.Insert(earlier, 0, l))
 	}
 	return cc.answerf("%s%s", strings.Join(lines, "\n"), andMore(total))
 }
@@ -85,7 +85,7 @@ func andMore(total int) string {
 
 // currentChatLists returns the sender's lists of chats in this conversation that have not expired.
 func (cc *commandContext) currentChatLists() []*numberedList {
-	lists, _ := cc.chatLists.Get(listKey{cc.me(), cc.in.Place})
+	lists, _ := cc.chatLists.Get(listKey{cc.me(), cc.in.Conversation})
 	return slices.DeleteFunc(slices.Clone(lists), func(l *numberedList) bool { return cc.hasExpired(l.created) })
 }
 

@@ -28,7 +28,7 @@ func (cc *commandContext) canPick(l *numberedList, n int) bool {
 
 // settleList records whether the input has left the conversation's list stale.
 func (cc *commandContext) settleList() {
-	key := listKey{cc.me(), cc.in.Place}
+	key := listKey{cc.me(), cc.in.Conversation}
 	l, ok := cc.lists.Peek(key)
 	if !ok {
 		return
@@ -51,7 +51,7 @@ func (cc *commandContext) listToActOn(kind listKind, n int) *numberedList {
 }
 
 // answerYesOrNo keeps a "yes" or "no" to the bot's question about a redaction from reaching the patron.
-func (cc *commandContext) answerYesOrNo() (a Answer, handled bool) {
+func (cc *commandContext) answerYesOrNo() (a Response, handled bool) {
 	word := strings.ToLower(strings.Trim(cc.in.Body, "!. \n"))
 	if word != "yes" && word != "no" && word != "cancel" {
 		return a, false
@@ -70,7 +70,7 @@ func (cc *commandContext) answerYesOrNo() (a Answer, handled bool) {
 	switch {
 	case word != "yes" && (cc.atBot() || StartsCommand(cc.in.Body)):
 		return cc.answerf("The redaction is cancelled."), true
-	case cc.in.Place.Chat == 0 || StartsCommand(cc.in.Body):
+	case cc.in.Conversation.Chat == 0 || StartsCommand(cc.in.Body):
 		return cc.refusef(cc.textMarker(), "%s", why), true
 	}
 	return cc.withUnsent(cc.hold(cc.in.Body, holdUnknownCommand, refusal(notSent, why)), cc.in.Body, "Send it to the patron"), true

@@ -24,7 +24,7 @@ type Directory interface {
 }
 
 // lookUpPatron searches the patron directory, or emails a patron from the current list.
-func lookUpPatron(cc *commandContext, inv invocation) Answer {
+func lookUpPatron(cc *commandContext, inv invocation) Response {
 	words := strings.Fields(inv.args)
 	first := ""
 	if len(words) > 0 {
@@ -57,7 +57,7 @@ func lookUpPatron(cc *commandContext, inv invocation) Answer {
 			withSteps(cc.formStep("Look them up", "lookup", inv.number(), "NAME"))
 	}
 	if cc.err != nil {
-		return Answer{}
+		return Response{}
 	}
 
 	found, total, problem, err := cc.LookUp(cc.ctx, cc.in.Actor, text)
@@ -66,7 +66,7 @@ func lookUpPatron(cc *commandContext, inv invocation) Answer {
 		return cc.explainRefusal(refused, attempt{})
 	case err != nil:
 		cc.err = err
-		return Answer{}
+		return Response{}
 	case problem != "":
 		return cc.refusef(notDone, "%s", asClause(problem))
 	case len(found) == 0:
@@ -138,7 +138,7 @@ func (c *Console) LookUp(
 
 // listPatrons lists lookup results. Picking one sets the patron's email address, except in a missed
 // chat, where the patron can't confirm it.
-func (cc *commandContext) listPatrons(inv invocation, chat *desk.Chat, found []desk.Patron, total int) Answer {
+func (cc *commandContext) listPatrons(inv invocation, chat *desk.Chat, found []desk.Patron, total int) Response {
 	missed := chat != nil && (chat.Unreached() || chat.FollowUp == desk.InTicket)
 	hasEmail := missed && chat.Email != ""
 	l := &numberedList{kind: patronList, target: inv.number()}
@@ -247,7 +247,7 @@ func (cc *commandContext) editedFollowUp(undone desk.Result, e *desk.TicketEntry
 
 // writeToPatron emails lookup result n to ask whether a missed chat was theirs. A non-empty text
 // replaces the default body.
-func (cc *commandContext) writeToPatron(inv invocation, n int, text string) Answer {
+func (cc *commandContext) writeToPatron(inv invocation, n int, text string) Response {
 	l := cc.listToActOn(patronList, n)
 	switch {
 	case l == nil || (inv.number() != 0 && inv.number() != l.target):
@@ -270,19 +270,19 @@ func (cc *commandContext) writeToPatron(inv invocation, n int, text string) Answ
 	chat, _ := cc.chat(inv.chat)
 	waitsInTicket := chat != nil && chat.FollowUp == desk.InTicket
 
-	answer, ok := cc.outcome(inv, result, err, notSent)
-	switch refused := answer.Refused; {
+	response, ok := cc.outcome(inv, result, err, notSent)
+	switch refused := response.Refused; {
 	case ok:
-		ticket := answer.Reply.Ticket
-		answer.Text = fmt.Sprintf("%s will get an email asking whether it was them. Their reply will go to ticket %d.",
+		ticket := response.Reply.Ticket
+		response.Text = fmt.Sprintf("%s will get an email asking whether it was them. Their reply will go to ticket %d.",
 			e.args, ticket)
-		return answer.withSteps(cc.step("Cancel the email within a minute", "undo", ticket))
+		return response.withSteps(cc.step("Cancel the email within a minute", "undo", ticket))
 	case refused != nil && (refused.Code == desk.Exists || (refused.Field == desk.FieldMissed && waitsInTicket)):
-		answer.Text = refusal(notSent, fmt.Sprintf("the patron in chat %d has left an email address.", inv.chat))
-		answer.Next = []Step{cc.step("Reply by email", "ticket", inv.chat)}
+		response.Text = refusal(notSent, fmt.Sprintf("the patron in chat %d has left an email address.", inv.chat))
+		response.Next = []NextStep{cc.step("Reply by email", "ticket", inv.chat)}
 	}
 
-	return answer
+	return response
 }
 
 // pendingContact returns the sender's look-up email about a chat while that can be cancelled, or nil.
@@ -307,7 +307,7 @@ func (cc *commandContext) pendingContact(chat uint64) *desk.TicketEntry {
 
 // markWrongPerson unlinks a look-up ticket from its chat. which is the chat's number, and is only
 // needed if several such tickets were merged.
-func (cc *commandContext) markWrongPerson(inv invocation, which string) Answer {
+func (cc *commandContext) markWrongPerson(inv invocation, which string) Response {
 	chats := cc.lookedUpChats(inv.ticket)
 	if len(chats) > 1 {
 		which = trimFullStop(which)
@@ -324,11 +324,11 @@ func (cc *commandContext) markWrongPerson(inv invocation, which string) Answer {
 	}
 
 	result, message, err := cc.ticketOps().MarkWrongPerson(cc.ctx, inv.ticket, chats[0])
-	answer := cc.outcomeOrFail(inv, result, err, notChanged).withText("%s", message)
+	response := cc.outcomeOrFail(inv, result, err, notChanged).withText("%s", message)
 	if result.Chat != 0 {
-		return answer.withSteps(cc.step("See the missed chats", "missed", 0))
+		return response.withSteps(cc.step("See the missed chats", "missed", 0))
 	}
-	return answer
+	return response
 }
 
 func (cc *commandContext) lookedUpChats(ticket uint64) []uint64 {
@@ -336,7 +336,7 @@ func (cc *commandContext) lookedUpChats(ticket uint64) []uint64 {
 }
 
 // wrongPersonSteps offers markWrongPerson if the ticket came from a look-up.
-func (cc *commandContext) wrongPersonSteps(ticket uint64) (steps []Step) {
+func (cc *commandContext) wrongPersonSteps(ticket uint64) (steps []NextStep) {
 	for _, chat := range cc.lookedUpChats(ticket) {
 		label := fmt.Sprintf("Return chat %d to Missed chats if it wasn't theirs", chat)
 		steps = append(steps, cc.step(label, "lookup", ticket).withArgs(fmt.Sprint("wrong person ", chat)))

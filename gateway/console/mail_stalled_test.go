@@ -24,11 +24,11 @@ func TestSendWithoutMailAccountSaysQueued(t *testing.T) {
 	c := New(s, s.Now, Options{MailStalled: func() bool { return true }})
 	var got string
 	for _, body := range []string{"Yes, until May.", "!send"} {
-		answer, err := c.Handle(t.Context(), Input{Actor: staff("ana"), Place: Place{Ticket: 1}, Body: body})
+		response, err := c.Handle(t.Context(), Input{Actor: staff("ana"), Conversation: Conversation{Ticket: 1}, Body: body})
 		if err != nil {
 			t.Fatal(err)
 		}
-		got = answer.Text
+		got = response.Text
 	}
 
 	if !strings.Contains(got, wording.QueuedWithoutAccount) {

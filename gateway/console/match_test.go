@@ -103,11 +103,11 @@ func TestTheListsAreBounded(t *testing.T) {
 
 	c := New(s, s.Now, Options{})
 	at := func(chat uint64) *commandContext {
-		return c.newContext(t.Context(), Input{Actor: desk.StaffActor("ana", "s"), Place: Place{Chat: chat}})
+		return c.newContext(t.Context(), Input{Actor: desk.StaffActor("ana", "s"), Conversation: Conversation{Chat: chat}})
 	}
 
 	for chat := range uint64(maxLists + 1) {
-		at(chat).withList(&numberedList{}, Answer{})
+		at(chat).withList(&numberedList{}, Response{})
 	}
 
 	if at(0).currentList() != nil || at(1).currentList() == nil {

@@ -22,7 +22,7 @@ func MentionedIn(m *desk.DirectMessage) (chat, ticket uint64) { return mention.T
 
 // withMentions notifies the colleagues who are named in the reason for a command, unless it failed,
 // and adds any warning to its answer.
-func (cc *commandContext) withMentions(a Answer, reason string) Answer {
+func (cc *commandContext) withMentions(a Response, reason string) Response {
 	if cc.err != nil || a.Reply.Seq == 0 {
 		return a
 	}

@@ -31,7 +31,7 @@ func TestMentionsInReasons(t *testing.T) {
 			recorder := &messageRecorder{Store: s}
 			c.store = recorder
 
-			a := handle(t, c, Input{Actor: staff("sally"), Place: Place{Chat: 1}, Body: tc.body})
+			a := handle(t, c, Input{Actor: staff("sally"), Conversation: Conversation{Chat: 1}, Body: tc.body})
 			want := slices.Repeat([]string{"kim: I mentioned you in a note on chat 1."}, tc.messages)
 			if !strings.Contains(a.Text, tc.want) || !slices.Equal(recorder.sent, want) {
 				t.Errorf("got %q and messages %q, want %q and %q", a.Text, recorder.sent, tc.want, want)

@@ -18,9 +18,9 @@ const menuSize = 5
 const maxLikelyPick = 30
 
 // menu answers a bare "!" with the commands that are possible now, the likeliest first.
-func (cc *commandContext) menu() Answer {
+func (cc *commandContext) menu() Response {
 	s := cc.snapshot()
-	l := &numberedList{kind: menuList, target: cc.in.Place.number()}
+	l := &numberedList{kind: menuList, target: cc.in.Conversation.number()}
 	for _, cmd := range cc.grammar.byRank(cc.atBot()) {
 		for _, e := range s.menuEntries(cmd) {
 			if len(l.entries) < menuSize || cmd.alwaysInMenu {
@@ -76,7 +76,7 @@ func (s *snapshot) menuEntries(cmd *command) []listEntry {
 
 // pick handles "!N" by running entry N of the current list. It never sends text to the patron; that
 // requires typing the command.
-func (cc *commandContext) pick(p parsedInput) Answer {
+func (cc *commandContext) pick(p parsedInput) Response {
 	l := cc.currentList()
 	cc.listInUse = l != nil && !l.stale // a mistyped choice can be corrected
 
@@ -85,8 +85,8 @@ func (cc *commandContext) pick(p parsedInput) Answer {
 		if cc.atBot() {
 			return cc.refusef(notDone, "to pick from a list, reply !%d and nothing else.", p.number)
 		}
-		if cc.in.Place.Ticket != 0 {
-			cc.countOmitted(cc.in.Place.Ticket, 1)
+		if cc.in.Conversation.Ticket != 0 {
+			cc.countOmitted(cc.in.Conversation.Ticket, 1)
 			return cc.refusef(notAdded, "to pick from a list, reply !%d and nothing else.", p.number)
 		}
 
@@ -102,7 +102,7 @@ func (cc *commandContext) pick(p parsedInput) Answer {
 		return cc.runEntry(listed, e, nil)
 	}
 
-	if l == nil && len(cc.earlierHeld(cc.in.Place.Chat)) > 0 {
+	if l == nil && len(cc.earlierHeld(cc.in.Conversation.Chat)) > 0 {
 		return cc.refusef(notDone, "there is no list to pick from.").
 			withSteps(cc.exampleStep("Send a held message to the patron", "send", "held NUMBER"))
 	}
@@ -150,7 +150,7 @@ func (cc *commandContext) pick(p parsedInput) Answer {
 }
 
 // runEntry runs an entry of a list. items are the values of the picked numbers.
-func (cc *commandContext) runEntry(l *numberedList, e listEntry, items []string) Answer {
+func (cc *commandContext) runEntry(l *numberedList, e listEntry, items []string) Response {
 	if e.question != "" {
 		text := get(cc, func(r desk.Reader) string { return r.QuestionText(e.question) })
 		return cc.answerf("%s", cmp.Or(wording.OneLine(text), "That question's text has been deleted."))
@@ -182,7 +182,7 @@ func (cc *commandContext) runEntry(l *numberedList, e listEntry, items []string)
 }
 
 // withListEntry offers "!n" in the answer to a bare number that has claimed and opened nothing.
-func (cc *commandContext) withListEntry(a Answer, n int) Answer {
+func (cc *commandContext) withListEntry(a Response, n int) Response {
 	l := cc.currentList()
 	if a.Refused == nil || l == nil || !cc.canPick(l, n) {
 		return a
@@ -193,6 +193,6 @@ func (cc *commandContext) withListEntry(a Answer, n int) Answer {
 	}
 
 	cc.listInUse = !l.stale
-	a.Next = slices.Insert(a.Next, 0, Step{Label: "Pick from the list above", Command: fmt.Sprint("!", n)})
+	a.Next = slices.Insert(a.Next, 0, NextStep{Label: "Pick from the list above", Command: fmt.Sprint("!", n)})
 	return a
 }

@@ -14,7 +14,7 @@ import (
 const maxShownQuestion = 1000
 
 // listMissed lists the same entries as the Missed chats page.
-func listMissed(cc *commandContext, _ invocation) Answer {
+func listMissed(cc *commandContext, _ invocation) Response {
 	s := cc.snapshot()
 	found := cc.missedChats()
 	if len(found) == 0 {
@@ -41,7 +41,7 @@ func (cc *commandContext) missedChats() []triage.Missed {
 }
 
 // showMissed answers the choice of a chat in the missed list. It claims nothing.
-func (cc *commandContext) showMissed(number uint64) Answer {
+func (cc *commandContext) showMissed(number uint64) Response {
 	found := cc.missedChats()
 	i := slices.IndexFunc(found, func(m triage.Missed) bool { return m.Chat != nil && m.Chat.Number == number })
 	if i < 0 {
@@ -95,19 +95,19 @@ func (s *snapshot) missedTicketRow(m triage.Missed) chatRow {
 		name:       inlineName(ticketPatronName(m.Ticket)),
 		department: m.Ticket.Department,
 		danger:     m.Danger,
-		details:    []string{"now a ticket", "unanswered for " + wording.Roughly(s.now.Sub(m.At)), assignee},
+		details:    []string{"now a ticket", "unanswered for " + wording.ShortDuration(s.now.Sub(m.At)), assignee},
 		question:   m.Ticket.Subject,
 	}
 }
 
 // missedSteps suggests how to follow up an entry, starting with what is most likely to reach the
 // patron.
-func (cc *commandContext) missedSteps(m triage.Missed) (steps []Step) {
+func (cc *commandContext) missedSteps(m triage.Missed) (steps []NextStep) {
 	if m.Ticket != nil {
 		if m.Ticket.Assignee != "" {
-			return []Step{cc.openTicketStep(m.Ticket.Number)}
+			return []NextStep{cc.openTicketStep(m.Ticket.Number)}
 		}
-		return []Step{cc.step("Claim the ticket", "claim", m.Ticket.Number)}
+		return []NextStep{cc.step("Claim the ticket", "claim", m.Ticket.Number)}
 	}
 
 	const create = "Create a ticket"

@@ -20,15 +20,15 @@ var (
 	stepPlaceholderRE = regexp.MustCompile(`[A-Z]{3}|\[`)
 )
 
-func isRefusal(a Answer) bool { return a.Refused != nil || a.Held || refusalRE.MatchString(a.Text) }
+func isRefusal(a Response) bool { return a.Refused != nil || a.Held || refusalRE.MatchString(a.Text) }
 
 // asksBeforeSending reports whether a shows a draft that the next !send will send.
-func asksBeforeSending(a Answer) bool {
+func asksBeforeSending(a Response) bool {
 	return a.Ticket != 0 && a.Command == "send" && strings.Contains(a.Text, "\n") &&
-		slices.ContainsFunc(a.Next, func(s Step) bool { return strings.HasPrefix(s.Command, "!send") })
+		slices.ContainsFunc(a.Next, func(s NextStep) bool { return strings.HasPrefix(s.Command, "!send") })
 }
 
-func isAnywayStep(s Step) bool { return strings.Contains(s.Label, "anyway") }
+func isAnywayStep(s NextStep) bool { return strings.Contains(s.Label, "anyway") }
 
 func TestNewcomersGetWorkingSteps(t *testing.T) {
 	for _, place := range []string{"bot", "chat", "ticket"} {
@@ -52,7 +52,7 @@ func TestNewcomersGetWorkingSteps(t *testing.T) {
 
 // assertWorkingSteps checks that the last answer begins with a safe step if it is a refusal, and that
 // each complete line that it offers is accepted.
-func (sr *scriptRunner) assertWorkingSteps(line, account string, at Place) {
+func (sr *scriptRunner) assertWorkingSteps(line, account string, at Conversation) {
 	a := sr.last
 	if isRefusal(a) && len(a.Choices) == 0 && (len(a.Next) == 0 || isAnywayStep(a.Next[0])) {
 		sr.t.Errorf("%s: got %q, want a safe step first", line, a.Written())
@@ -69,7 +69,7 @@ func (sr *scriptRunner) assertWorkingSteps(line, account string, at Place) {
 		in := sr.input(account, at, "")
 		in.Body = step.Command
 		if step.Bot {
-			in.Place = Place{}
+			in.Conversation = Conversation{}
 		}
 
 		got := handle(sr.t, sr.forkConsole(), in)

@@ -31,7 +31,7 @@ func quotesNote(text string) bool {
 
 // writeNote adds an internal note. A refused note is not held, because !send would show it to the
 // patron.
-func writeNote(cc *commandContext, inv invocation) Answer {
+func writeNote(cc *commandContext, inv invocation) Response {
 	text := strings.TrimRightFunc(inv.args, isInvisible)
 	if text == "" {
 		return cc.refusef("Not saved", "the note is empty.%s", cc.plainTextWarning(inv)).
@@ -41,47 +41,47 @@ func writeNote(cc *commandContext, inv invocation) Answer {
 		return cc.refusef("Not saved", "%s. Please split it.", tooLong)
 	}
 
-	answer, warning := cc.saveNote(inv, text, cc.in.Resend, "Not saved")
+	response, warning := cc.saveNote(inv, text, cc.in.Resend, "Not saved")
 	if warning != "" {
-		return answer.withText("Note saved. %s", warning)
+		return response.withText("Note saved. %s", warning)
 	}
 
 	on := ""
-	if inv.number() != cc.in.Place.number() {
+	if inv.number() != cc.in.Conversation.number() {
 		on = fmt.Sprintf(" in %s", inv.chatOrTicket())
 	}
 
-	answer.Note = true
-	answer.Text = fmt.Sprintf("Note%s, %s%s", on, noteMarker, text)
-	return answer
+	response.Note = true
+	response.Text = fmt.Sprintf("Note%s, %s%s", on, noteMarker, text)
+	return response
 }
 
 // plainTextWarning returns a sentence, with a leading space, for a command that was typed without its
 // text in a chat's window. People tend to send the missing text next.
 func (cc *commandContext) plainTextWarning(inv invocation) string {
-	if cc.in.Place.Chat == 0 || inv.fromForm {
+	if cc.in.Conversation.Chat == 0 || inv.fromForm {
 		return ""
 	}
 	return " Text without a command is for the patron."
 }
 
 // saveNote adds a note to a chat or ticket, and notifies the colleagues whom it mentions.
-func (cc *commandContext) saveNote(inv invocation, text, resend, failure string) (answer Answer, warning string) {
+func (cc *commandContext) saveNote(inv invocation, text, resend, failure string) (response Response, warning string) {
 	if inv.ticket != 0 {
 		saved, warning, err := cc.ticketOps().Note(cc.ctx, ticketops.Note{Ticket: inv.ticket, Text: text, Resend: resend})
 		return cc.outcomeOrFail(inv, saved, err, failure), warning
 	}
 
-	answer = cc.do(inv, &desk.PostChatMessage{Chat: inv.chat, ID: cc.lineID(), Kind: desk.NoteMessage, Text: text, Resend: resend}, failure)
+	response = cc.do(inv, &desk.PostChatMessage{Chat: inv.chat, ID: cc.lineID(), Kind: desk.NoteMessage, Text: text, Resend: resend}, failure)
 	cc.keepUpload(text)
 	if cc.err != nil {
-		return answer, ""
+		return response, ""
 	}
-	return answer, cc.NotifyMentions(cc.ctx, cc.in.Actor, answer.Reply, text)
+	return response, cc.NotifyMentions(cc.ctx, cc.in.Actor, response.Reply, text)
 }
 
 // withWarning appends a warning about mentions, which may be empty, to the answer.
-func (a Answer) withWarning(warning string) Answer {
+func (a Response) withWarning(warning string) Response {
 	if warning != "" {
 		a.Text += " " + warning
 	}
@@ -91,7 +91,7 @@ func (a Answer) withWarning(warning string) Answer {
 // askColleagues sends a question to online colleagues. In a chat or ticket it first saves the
 // question as a note, under the stanza's idempotency key. The messages use derived keys, so that a
 // retry duplicates none of them.
-func askColleagues(cc *commandContext, inv invocation) Answer {
+func askColleagues(cc *commandContext, inv invocation) Response {
 	question := wording.OneLine(inv.args)
 	if question == "" {
 		return cc.refusef(notSent, "the question is missing.%s", cc.plainTextWarning(inv)).
@@ -106,10 +106,10 @@ func askColleagues(cc *commandContext, inv invocation) Answer {
 		return cc.refusef(notSent, "none of your colleagues is available.")
 	}
 
-	answer := inv.newAnswer(desk.Result{})
+	response := inv.newAnswer(desk.Result{})
 	warning := ""
 	if inv.number() != 0 {
-		answer, warning = cc.saveNote(inv, "Asked colleagues: "+question, "", notSent)
+		response, warning = cc.saveNote(inv, "Asked colleagues: "+question, "", notSent)
 	}
 
 	var asked []string
@@ -125,7 +125,7 @@ func askColleagues(cc *commandContext, inv invocation) Answer {
 	if len(asked) > 1 {
 		has = "have"
 	}
-	return answer.withText("%s %s your question.", wording.List(asked), has).withWarning(warning)
+	return response.withText("%s %s your question.", wording.List(asked), has).withWarning(warning)
 }
 
 // questionID returns the message ID for a question to a colleague. It encodes the chat number.

@@ -55,7 +55,7 @@ func (s *snapshot) worksIn(cmd *command, chat *desk.Chat) bool {
 
 // worksIn is snapshot.worksIn for the named command and any chat, including a closed one.
 func (cc *commandContext) worksIn(name string, chat *desk.Chat) bool {
-	s := &snapshot{me: cc.me(), place: Place{Chat: chat.Number}, now: cc.now}
+	s := &snapshot{me: cc.me(), place: Conversation{Chat: chat.Number}, now: cc.now}
 	cc.view(s.readPlace)
 	return s.worksIn(cc.grammar.byName[name], chat)
 }
@@ -95,13 +95,13 @@ func (s *snapshot) asOffered(cmd *command) *command {
 }
 
 // permittedSteps removes the suggested steps that the sender's role does not allow.
-func (cc *commandContext) permittedSteps(steps []Step) []Step {
+func (cc *commandContext) permittedSteps(steps []NextStep) []NextStep {
 	if len(steps) == 0 {
 		return steps
 	}
 
 	sender := find(cc, func(r desk.Reader) (*desk.Staff, error) { return r.StaffMember(cc.me()) })
-	return slices.DeleteFunc(steps, func(step Step) bool {
+	return slices.DeleteFunc(steps, func(step NextStep) bool {
 		word, _ := cutWord(step.Command)
 		cmd := cc.grammar.lookup(strings.TrimPrefix(word, "!"))
 		return sender != nil && cmd != nil && sender.Role < cmd.minRole

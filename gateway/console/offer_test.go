@@ -40,9 +40,9 @@ func TestOfferedCommandsArePermitted(t *testing.T) {
 		s, c := newRoleDesk(t, role)
 		changes := 0
 		for chat := range uint64(7) {
-			in := Input{Actor: staff("kim"), Place: Place{Chat: chat}}
-			for _, info := range c.Commands(t.Context(), in.Actor, in.Place) {
-				f, err := c.Form(t.Context(), in.Actor, in.Place, info.Name)
+			in := Input{Actor: staff("kim"), Conversation: Conversation{Chat: chat}}
+			for _, info := range c.Commands(t.Context(), in.Actor, in.Conversation) {
+				f, err := c.Form(t.Context(), in.Actor, in.Conversation, info.Name)
 				if err != nil {
 					t.Fatalf("%s, chat %d, %s: %v", role, chat, info.Name, err)
 				}
@@ -77,11 +77,11 @@ func TestPermittedCommandsAreOffered(t *testing.T) {
 	for role := desk.RoleViewer; role <= desk.RoleAdmin; role++ {
 		s, c := newRoleDesk(t, role)
 		for chat := uint64(1); chat <= 6; chat++ {
-			menu := c.Commands(t.Context(), staff("kim"), Place{Chat: chat})
+			menu := c.Commands(t.Context(), staff("kim"), Conversation{Chat: chat})
 			for _, body := range typed {
 				name, _ := cutWord(body)
 				_, fresh := s.clone(t)
-				a := handle(t, fresh, Input{Actor: staff("kim"), Place: Place{Chat: chat}, Body: "!" + body})
+				a := handle(t, fresh, Input{Actor: staff("kim"), Conversation: Conversation{Chat: chat}, Body: "!" + body})
 
 				offered := slices.ContainsFunc(menu, func(x CommandInfo) bool { return x.Name == name })
 				if worked := a.Reply.Seq != 0; worked != offered {
@@ -127,7 +127,7 @@ func TestTraineeAnswers(t *testing.T) {
 		{6, "One more thing", "Not sent"},
 	} {
 		_, c := s.clone(t)
-		got := handle(t, c, Input{Actor: staff("kim"), Place: Place{Chat: tc.chat}, Body: tc.body}).Written()
+		got := handle(t, c, Input{Actor: staff("kim"), Conversation: Conversation{Chat: tc.chat}, Body: tc.body}).Written()
 		if !strings.Contains(got, tc.want) || strings.Contains(got, "!join") || strings.Contains(got, "!mail") {
 			t.Errorf("%q in chat %d: got %q, want %q and no step for operators", tc.body, tc.chat, got, tc.want)
 		}
@@ -136,25 +136,25 @@ func TestTraineeAnswers(t *testing.T) {
 
 func TestTraineeRepeatsTicket(t *testing.T) {
 	s, c := newRoleDesk(t, desk.RoleTrainee)
-	assertAnswer := func(account string, at Place, body, want string) {
+	assertAnswer := func(account string, at Conversation, body, want string) {
 		t.Helper()
-		if got := handle(t, c, Input{Actor: staff(account), Place: at, Body: body}).Written(); !strings.Contains(got, want) {
+		if got := handle(t, c, Input{Actor: staff(account), Conversation: at, Body: body}).Written(); !strings.Contains(got, want) {
 			t.Errorf("%s: got %q, want %q", body, got, want)
 		}
 	}
 
-	chat := Place{Chat: 4}
+	chat := Conversation{Chat: 4}
 	assertAnswer("kim", chat, "!help tickets", "!ticket [EMAIL]")
 	assertAnswer("kim", chat, "!help ticket", "!ticket [EMAIL]")
 	assertAnswer("kim", chat, "!ticket a@example.org Maps", "is now ticket 7")
 	assertAnswer("kim", chat, "!ticket b@example.org Atlases", "can't change its subject")
-	assertAnswer("sally", Place{Ticket: 7}, "!who", "b@example.org")
-	assertAnswer("sally", Place{Ticket: 7}, "!assign kim", "can't have tickets")
+	assertAnswer("sally", Conversation{Ticket: 7}, "!who", "b@example.org")
+	assertAnswer("sally", Conversation{Ticket: 7}, "!assign kim", "can't have tickets")
 
 	s.mustDo(staff("sally"), &desk.ReplyTicket{Ticket: 7, Text: "Upstairs."})
 	assertAnswer("sally", chat, "!ticket c@example.org", "1 earlier email will now go to c@example.org")
 
-	assertAnswer("sally", Place{Ticket: 7}, "!email d@example.org", "is now d@example.org")
+	assertAnswer("sally", Conversation{Ticket: 7}, "!email d@example.org", "is now d@example.org")
 	assertAnswer("kim", chat, "!ticket e@example.org", "keeps its own address: ask a colleague")
 	assertAnswer("kim", chat, "!email f@example.org", "keeps its own address: ask a colleague")
 }

@@ -25,7 +25,7 @@ const recentlyClosed = time.Hour
 func (cc *commandContext) otherConversation(inv invocation) (other invocation) {
 	first, _ := cutWord(inv.args)
 	n, isNumber := parseNumber(strings.Trim(normalizeWord(first), "#:,"))
-	if !isNumber || cc.atBot() || inv.number() != cc.in.Place.number() || uint64(n) == inv.number() {
+	if !isNumber || cc.atBot() || inv.number() != cc.in.Conversation.number() || uint64(n) == inv.number() {
 		return other
 	}
 
@@ -38,7 +38,7 @@ func (cc *commandContext) otherConversation(inv invocation) (other invocation) {
 }
 
 // warnOfOtherNumber calls run, and adds a warning to its answer if inv may be meant for another conversation.
-func (cc *commandContext) warnOfOtherNumber(inv invocation, run runFunc) Answer {
+func (cc *commandContext) warnOfOtherNumber(inv invocation, run runFunc) Response {
 	other := cc.otherConversation(inv)
 	if other.number() == 0 || cc.expectsNumber(inv, other.number()) {
 		return run(cc, inv)
@@ -49,7 +49,7 @@ func (cc *commandContext) warnOfOtherNumber(inv invocation, run runFunc) Answer 
 		return a
 	}
 
-	here := invocation{chat: cc.in.Place.Chat, ticket: cc.in.Place.Ticket}
+	here := invocation{chat: cc.in.Conversation.Chat, ticket: cc.in.Conversation.Ticket}
 	if a.Note {
 		a.Note = false // the web UI would hide the text
 		a.Text += fmt.Sprintf("\nIt was saved here, in %s, not in %s.", here.chatOrTicket(), other.chatOrTicket())

@@ -165,7 +165,7 @@ func FuzzHandle(f *testing.F) {
 		}
 
 		c := New(s, s.Now, Options{})
-		a, err := c.Handle(ctx, Input{Actor: ana, Place: Place{Chat: 1}, Body: body, Reply: reply})
+		a, err := c.Handle(ctx, Input{Actor: ana, Conversation: Conversation{Chat: 1}, Body: body, Reply: reply})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -187,7 +187,7 @@ func FuzzHandle(f *testing.F) {
 			t.Errorf("%q at the bot: %+v, %v", body, bot, err)
 		}
 
-		in, err := c.Handle(ctx, Input{Actor: ana, Place: Place{Ticket: 2}, Body: body, Reply: reply})
+		in, err := c.Handle(ctx, Input{Actor: ana, Conversation: Conversation{Ticket: 2}, Body: body, Reply: reply})
 		if err != nil || in.Posted || in.Held || (in.Text == "" && in.Command != "on" && in.Command != "off") || (hasQueuedReply(t, s) && in.Command != "send" && bot.Command != "send" && a.Command != "send") {
 			t.Errorf("%q in a ticket: %+v, %v", body, in, err)
 		}

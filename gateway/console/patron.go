@@ -13,7 +13,7 @@ import (
 	"refdesk/gateway/wording"
 )
 
-func promiseWait(cc *commandContext, inv invocation) Answer {
+func promiseWait(cc *commandContext, inv invocation) Response {
 	n, ok := parseMinutes(inv.args)
 	if first, rest := cutWord(inv.args); !ok && first == fmt.Sprint(inv.chat) { // the bot's syntax, typed in the chat
 		n, ok = parseMinutes(rest)
@@ -32,16 +32,16 @@ func promiseWait(cc *commandContext, inv invocation) Answer {
 	}
 
 	notice := locale.Get(locale.Match(chat.Locale)).Pages.Count("wait.promised", "minutes", int(n))
-	answer := cc.do(inv, &desk.PromiseWait{Chat: inv.chat, Minutes: n, Text: notice}, notSent)
-	answer.Text = fmt.Sprintf("%s was asked to wait %d min. You'll be reminded.", cmp.Or(inlineName(Unmarked(chat.Name)), "The patron"), n)
+	response := cc.do(inv, &desk.PromiseWait{Chat: inv.chat, Minutes: n, Text: notice}, notSent)
+	response.Text = fmt.Sprintf("%s was asked to wait %d min. You'll be reminded.", cmp.Or(inlineName(StripDeskPrefix(chat.Name)), "The patron"), n)
 	if chat.State == desk.Waiting {
-		answer.Text += " Until then, the chat won't ring for anyone else."
-		return answer.withSteps(cc.step("Claim it", "claim", inv.chat))
+		response.Text += " Until then, the chat won't ring for anyone else."
+		return response.withSteps(cc.step("Claim it", "claim", inv.chat))
 	}
-	return answer
+	return response
 }
 
-func setName(cc *commandContext, inv invocation) Answer {
+func setName(cc *commandContext, inv invocation) Response {
 	name := wording.OneLine(inv.args)
 	if name == "" {
 		return cc.refusef(notChanged, "the patron's name is missing.").withSteps(cc.formStep("Add it", "name", inv.number(), "NAME"))
@@ -51,7 +51,7 @@ func setName(cc *commandContext, inv invocation) Answer {
 
 // setEmail records the patron's email address. This also opens a ticket that was pending for lack
 // of one.
-func setEmail(cc *commandContext, inv invocation) Answer {
+func setEmail(cc *commandContext, inv invocation) Response {
 	address := cc.listedAddress(inv, strings.TrimPrefix(wording.OneLine(inv.args), "mailto:"))
 	address = strings.TrimRight(address, ".") // copied from the end of a sentence
 	if address == "" {
@@ -62,7 +62,7 @@ func setEmail(cc *commandContext, inv invocation) Answer {
 	return cc.setContact(inv, "", address)
 }
 
-func (cc *commandContext) setContact(inv invocation, name, address string) Answer {
+func (cc *commandContext) setContact(inv invocation, name, address string) Response {
 	const failure = notChanged
 	ticket, _ := cc.ticket(inv.ticket)
 	if ticket != nil && ticket.Parent != 0 {
@@ -71,39 +71,39 @@ func (cc *commandContext) setContact(inv invocation, name, address string) Answe
 
 	before := cc.redirection(inv.chat, 0).Entries
 	linesWaited := cc.messagesAwaitEmail(inv.chat)
-	var answer Answer
+	var response Response
 	if inv.ticket != 0 {
 		result, err := cc.ticketOps().SetRequester(cc.ctx, ticketops.Requester{Ticket: inv.ticket, Name: name, Email: address})
-		answer = cc.outcomeOrFail(inv, result, err, failure)
+		response = cc.outcomeOrFail(inv, result, err, failure)
 	} else {
-		answer = cc.do(inv, &desk.SetContact{Chat: inv.chat, Name: name, Email: address}, failure)
+		response = cc.do(inv, &desk.SetContact{Chat: inv.chat, Name: name, Email: address}, failure)
 	}
 
 	if name != "" {
-		return answer.withText("The name is now %s.", name)
+		return response.withText("The name is now %s.", name)
 	}
 
-	answer.Text = "The email address is now " + address + " (not verified)." + addressTypoNotice(address)
+	response.Text = "The email address is now " + address + " (not verified)." + addressTypoNotice(address)
 	if ticket != nil && ticket.Email != "" && !desk.SameAddress(ticket.Email, address) {
-		answer.Text += " Replies to the patron now go there, instead of to " + inline(ticket.Email, 254) + "."
+		response.Text += " Replies to the patron now go there, instead of to " + inline(ticket.Email, 254) + "."
 	}
-	if answer.Reply.Value == desk.ResultMailCancelled {
-		answer.Text += " " + wording.MailCancelled
+	if response.Reply.Value == desk.ResultMailCancelled {
+		response.Text += " " + wording.MailCancelled
 	} else if ticket != nil && cc.hasFailedReply(ticket) {
-		answer.Text += " An earlier reply was not delivered. You can resend it on the ticket’s page."
+		response.Text += " An earlier reply was not delivered. You can resend it on the ticket’s page."
 	}
-	if ticket := answer.Reply.Ticket; ticket != 0 && inv.chat != 0 {
-		answer.Text += fmt.Sprintf(" Chat %d is ticket %d.%s", inv.chat, ticket, cc.ticketAddressHint(ticket))
-		cc.waitApplied(answer.Reply)
-		answer = cc.withRedirectNotice(answer, inv.chat, address, before)
+	if ticket := response.Reply.Ticket; ticket != 0 && inv.chat != 0 {
+		response.Text += fmt.Sprintf(" Chat %d is ticket %d.%s", inv.chat, ticket, cc.ticketAddressHint(ticket))
+		cc.waitApplied(response.Reply)
+		response = cc.withRedirectNotice(response, inv.chat, address, before)
 	}
-	if linesWaited && len(answer.Next) == 0 {
-		answer = answer.withSteps(cc.undoSendStep(inv.chat))
+	if linesWaited && len(response.Next) == 0 {
+		response = response.withSteps(cc.undoSendStep(inv.chat))
 	}
-	return answer
+	return response
 }
 
-func setDetail(cc *commandContext, inv invocation) Answer {
+func setDetail(cc *commandContext, inv invocation) Response {
 	field, value, ok := strings.Cut(inv.args, "=")
 	field = strings.ToLower(strings.TrimSpace(field))
 	value = wording.OneLine(value)
@@ -154,7 +154,7 @@ func hasStaffFields(d *desk.Department) bool { return d != nil && len(d.Fields) 
 func hasReadScale(d *desk.Department) bool { return d.ReadScaleField() != nil }
 
 // setField sets a custom field of a chat or ticket.
-func (cc *commandContext) setField(inv invocation, field, value string) Answer {
+func (cc *commandContext) setField(inv invocation, field, value string) Response {
 	d := cc.department(inv)
 	if d == nil {
 		return cc.notFound(inv)
@@ -162,7 +162,7 @@ func (cc *commandContext) setField(inv invocation, field, value string) Answer {
 
 	f := staffField(d, field)
 	if f == nil {
-		return cc.refusef("Not set", "there is no field %s%s.%s", wording.Cut(field, 40), cc.inDepartment(d.ID), cc.fieldNames(inv))
+		return cc.refusef("Not set", "there is no field %s%s.%s", wording.Truncate(field, 40), cc.inDepartment(d.ID), cc.fieldNames(inv))
 	}
 	if len(value) > desk.MaxFieldValue {
 		return cc.refusef("Not set", "the value is too long.")
@@ -178,14 +178,14 @@ func (cc *commandContext) setField(inv invocation, field, value string) Answer {
 
 	values := []desk.FieldValue{{Name: f.Name, Value: value}}
 	const failure = "Not set"
-	var answer Answer
+	var response Response
 	if inv.ticket != 0 {
 		result, err := cc.ticketOps().SetFields(cc.ctx, inv.ticket, values)
-		answer = cc.outcomeOrFail(inv, result, err, failure)
+		response = cc.outcomeOrFail(inv, result, err, failure)
 	} else {
-		answer = cc.do(inv, &desk.TagChat{Chat: inv.chat, Fields: values}, failure)
+		response = cc.do(inv, &desk.TagChat{Chat: inv.chat, Fields: values}, failure)
 	}
-	return answer.withText("%s is now %s.", f.Name, cmp.Or(value, "empty"))
+	return response.withText("%s is now %s.", f.Name, cmp.Or(value, "empty"))
 }
 
 // settableFields lists the fields that !set accepts for a ticket, or for a chat in department d,
@@ -212,7 +212,7 @@ func (cc *commandContext) fieldNames(inv invocation) string {
 
 // setScale stores a READ (Reference Effort Assessment Data) score in the department's closing field
 // named "read" or "scale".
-func setScale(cc *commandContext, inv invocation) Answer {
+func setScale(cc *commandContext, inv invocation) Response {
 	inv.args = trimFullStop(inv.args)
 	n, ok := parseNumber(inv.args)
 	if !ok || n > 6 {

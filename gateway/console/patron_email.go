@@ -20,8 +20,8 @@ func EmailOffer(r desk.Reader, chat *desk.Chat) string {
 		label = "Create the promised ticket with it"
 	}
 
-	steps := mapSlice(typed, func(address string) Step { return Step{Label: label, Command: "!email " + address} })
-	return Answer{Text: "The patron typed an email address, which is not saved yet.", Next: steps}.Written()
+	steps := mapSlice(typed, func(address string) NextStep { return NextStep{Label: label, Command: "!email " + address} })
+	return Response{Text: "The patron typed an email address, which is not saved yet.", Next: steps}.Written()
 }
 
 // typedEmails returns the addresses that a chat's patron has typed.
@@ -34,8 +34,8 @@ func (cc *commandContext) typedEmails(number uint64) []string {
 }
 
 // typedEmailSteps returns a step for each address that a chat's patron has typed.
-func (cc *commandContext) typedEmailSteps(chat uint64) []Step {
-	return mapSlice(cc.typedEmails(chat), func(address string) Step {
+func (cc *commandContext) typedEmailSteps(chat uint64) []NextStep {
+	return mapSlice(cc.typedEmails(chat), func(address string) NextStep {
 		return cc.step("Use "+address, "email", chat).withArgs(address)
 	})
 }

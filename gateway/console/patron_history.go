@@ -39,8 +39,8 @@ type PatronHistory struct {
 // maxPast is how many earlier chats and tickets are listed.
 const maxPast = 5
 
-// ReadPast returns the history of a chat's patron, limited to what r may read.
-func ReadPast(r desk.Reader, chat *desk.Chat) (p PatronHistory, err error) {
+// ReadPatronHistory returns the history of a chat's patron, limited to what r may read.
+func ReadPatronHistory(r desk.Reader, chat *desk.Chat) (p PatronHistory, err error) {
 	own, err := r.TicketOf(chat.Number)
 	if desk.IgnoreHidden(err) != nil || chat.Email == "" {
 		return p, desk.IgnoreHidden(err)
@@ -103,7 +103,7 @@ func PatronSearch(chat *desk.Chat, verified bool, role desk.Role) string {
 }
 
 // contactText formats the patron's email address and earlier conversations.
-func (cc *commandContext) contactText(chat *desk.Chat) (lines []string, next []Step) {
+func (cc *commandContext) contactText(chat *desk.Chat) (lines []string, next []NextStep) {
 	var notices []string
 	if notice := cc.addressNotice(chat); notice != "" {
 		notices = append(notices, notice)
@@ -112,7 +112,7 @@ func (cc *commandContext) contactText(chat *desk.Chat) (lines []string, next []S
 		return append([]string{"No email address."}, notices...), nil
 	}
 
-	p := read(cc, func(r desk.Reader) (PatronHistory, error) { return ReadPast(r, chat) })
+	p := read(cc, func(r desk.Reader) (PatronHistory, error) { return ReadPatronHistory(r, chat) })
 	out := append([]string{emailLine(chat.Email, p.Verified)}, notices...)
 
 	search := ""
@@ -122,12 +122,12 @@ func (cc *commandContext) contactText(chat *desk.Chat) (lines []string, next []S
 
 	switch {
 	case search != "" && p.Before:
-		return out, []Step{cc.step("Search for this unverified address", "find", 0).withArgs(search)}
+		return out, []NextStep{cc.step("Search for this unverified address", "find", 0).withArgs(search)}
 	case search != "" && len(p.List) == maxPast:
-		next = []Step{cc.step("See all their conversations", "find", 0).withArgs(search)}
+		next = []NextStep{cc.step("See all their conversations", "find", 0).withArgs(search)}
 	case p.Before:
 		out = append(out, "This address has been used before. Verify it to see those questions.")
-		return out, []Step{cc.step("Send them a code", "verify", chat.Number)}
+		return out, []NextStep{cc.step("Send them a code", "verify", chat.Number)}
 	}
 
 	for _, e := range p.List {
@@ -140,7 +140,7 @@ func (cc *commandContext) contactText(chat *desk.Chat) (lines []string, next []S
 	return out, next
 }
 
-func verifyAddress(cc *commandContext, inv invocation) Answer {
+func verifyAddress(cc *commandContext, inv invocation) Response {
 	chat, _ := cc.chat(inv.chat)
 	switch {
 	case chat == nil:

@@ -32,9 +32,9 @@ func TestSenderIsToldOfMaskedCard(t *testing.T) {
 		{"Yes, with 4111 1111 1111 1111.", false}, // only a draft
 		{"!send", true},
 	} {
-		answer, err := c.Handle(t.Context(), Input{Actor: staff("ana"), Place: Place{Ticket: 1}, Body: step.body})
-		if err != nil || strings.Contains(answer.Written(), cardNotice) != step.want {
-			t.Errorf("%q: got %q, %v, want a notice: %t", step.body, answer.Written(), err, step.want)
+		response, err := c.Handle(t.Context(), Input{Actor: staff("ana"), Conversation: Conversation{Ticket: 1}, Body: step.body})
+		if err != nil || strings.Contains(response.Written(), cardNotice) != step.want {
+			t.Errorf("%q: got %q, %v, want a notice: %t", step.body, response.Written(), err, step.want)
 		}
 	}
 }

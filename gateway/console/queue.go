@@ -13,17 +13,17 @@ import (
 	"refdesk/gateway/wording"
 )
 
-func listQueue(cc *commandContext, _ invocation) Answer {
+func listQueue(cc *commandContext, _ invocation) Response {
 	s := cc.snapshot()
 	found := s.filterChats(isWaiting)
 	if len(found) == 0 {
 		why, steps := cc.explainEmptyQueue(s)
-		return cc.answerf("%s", wording.Capital(why)).withSteps(steps...)
+		return cc.answerf("%s", wording.Capitalize(why)).withSteps(steps...)
 	}
 
 	rows := get(cc, func(r desk.Reader) (rows []chatRow) {
 		for _, chat := range found[:min(len(found), maxChats)] {
-			row := s.rowOf(chat, wording.Roughly(s.now.Sub(chat.Since)))
+			row := s.rowOf(chat, wording.ShortDuration(s.now.Sub(chat.Since)))
 			row.entry.command = "claim"
 			if m := r.Question(chat); m != nil && m.Kind == desk.TextMessage {
 				row.question = m.Body()
@@ -44,29 +44,29 @@ func listQueue(cc *commandContext, _ invocation) Answer {
 func waitingCountText(n int) string { return wording.Count(n, "chat") + " waiting" }
 
 // refuseEmptyQueue answers a !claim that has nothing to claim.
-func (cc *commandContext) refuseEmptyQueue(s *snapshot) Answer {
+func (cc *commandContext) refuseEmptyQueue(s *snapshot) Response {
 	why, steps := cc.explainEmptyQueue(s)
 	return cc.refusef("Not claimed", "%s", why).withSteps(steps...)
 }
 
 // explainEmptyQueue says that the queue is empty, and mentions any missed chats.
-func (cc *commandContext) explainEmptyQueue(s *snapshot) (why string, next []Step) {
+func (cc *commandContext) explainEmptyQueue(s *snapshot) (why string, next []NextStep) {
 	tickets := get(cc, func(r desk.Reader) []*desk.Ticket { return triage.MissedTickets(r, "") })
 	switch n := len(s.inState(desk.Missed)) + len(tickets); {
 	case n == 0 || s.role < desk.RoleOperator:
 		return "nobody is waiting.", nil
 	case n == 1:
-		return "nobody is waiting, but 1 chat was missed.", []Step{cc.step("See it", "missed", 0)}
+		return "nobody is waiting, but 1 chat was missed.", []NextStep{cc.step("See it", "missed", 0)}
 	default:
-		return fmt.Sprintf("nobody is waiting, but %s were missed.", wording.Count(n, "chat")), []Step{cc.step("See them", "missed", 0)}
+		return fmt.Sprintf("nobody is waiting, but %s were missed.", wording.Count(n, "chat")), []NextStep{cc.step("See them", "missed", 0)}
 	}
 }
 
 // listMine lists the sender's own chats, and then those that they were offered, have joined or must wrap up.
-func listMine(cc *commandContext, _ invocation) Answer {
+func listMine(cc *commandContext, _ invocation) Response {
 	s := cc.snapshot()
 	var rows []chatRow
-	var next []Step
+	var next []NextStep
 	add := func(chat *desk.Chat, details ...string) {
 		row := s.rowOf(chat, append([]string{cc.patronAbsence(chat)}, details...)...)
 		if len(chat.Tags) > 0 {
@@ -129,16 +129,16 @@ func (cc *commandContext) patronAbsence(chat *desk.Chat) string {
 }
 
 // showOwnChat answers the choice of an entry of !mine.
-func (cc *commandContext) showOwnChat(number uint64) Answer {
+func (cc *commandContext) showOwnChat(number uint64) Response {
 	if chat, _ := cc.chat(number); chat != nil && mustWrapUp(chat, cc.me()) {
-		return cc.answerf("%s has ended.", wording.Capital(chatWithPatron(chat))).
+		return cc.answerf("%s has ended.", wording.Capitalize(chatWithPatron(chat))).
 			withSteps(cc.step("Read it", HistoryCommand, number)).withSteps(cc.wrapUpSteps(chat)...)
 	}
 	return cc.showConversation(number)
 }
 
 // showConversation says what has become of a listed chat or ticket, and how to get to it.
-func (cc *commandContext) showConversation(number uint64) Answer {
+func (cc *commandContext) showConversation(number uint64) Response {
 	if a, ok := cc.withConversation(cc.answerf(""), number); ok {
 		return a
 	}

@@ -20,7 +20,7 @@ var nameReplacer = strings.NewReplacer(",", " ", ":", " ", "(", " ", ")", " ")
 // inline prepares untrusted text for embedding in a message. It collapses s to one line, replaces
 // field separators and truncates it to n characters.
 func inline(s string, n int) string {
-	return wording.Cut(separatorReplacer.Replace(wording.OneLine(s)), n)
+	return wording.Truncate(separatorReplacer.Replace(wording.OneLine(s)), n)
 }
 
 // inlineName is inline for an unquoted name that other fields follow, as in "Mia Chen, 3 h ago: …".

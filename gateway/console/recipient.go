@@ -66,7 +66,7 @@ func matchRecipientAsTyped(text string, staff []*desk.Staff, depts []desk.Depart
 		words[0] = words[0][1:]
 	}
 
-	for _, least := range []colleague.Quality{colleague.Unaccented, colleague.Prefix} {
+	for _, least := range []colleague.MatchQuality{colleague.Unaccented, colleague.Prefix} {
 		for n := min(len(words), maxNameWords); n > 0; n-- {
 			name := foldName(strings.TrimRight(strings.Join(words[:n], " "), ",:"))
 			if name == "" {
@@ -102,7 +102,7 @@ func matchRecipientAsTyped(text string, staff []*desk.Staff, depts []desk.Depart
 
 // recipientsNamed returns the recipients who match a case-folded name with at least the given quality.
 // An exact account name or department ID takes precedence over display names.
-func recipientsNamed(name string, least colleague.Quality, staff []*desk.Staff, depts []desk.DepartmentView) []recipient {
+func recipientsNamed(name string, least colleague.MatchQuality, staff []*desk.Staff, depts []desk.DepartmentView) []recipient {
 	exact := least.Whole()
 	matches := func(names []string) bool {
 		return slices.ContainsFunc(names, func(n string) bool {
@@ -136,7 +136,7 @@ func matchDepartment(text string, depts []desk.DepartmentView) recipient {
 
 // departmentMatchProblem explains that a name matched no department, or several.
 func departmentMatchProblem(m recipient) string {
-	name := wording.Cut(wording.OneLine(strings.TrimPrefix(m.word, "#")), 40)
+	name := wording.Truncate(wording.OneLine(strings.TrimPrefix(m.word, "#")), 40)
 	if len(m.candidates) == 0 {
 		return "no department is called " + name
 	}
@@ -197,7 +197,7 @@ func ambiguityText(m recipient) string {
 }
 
 // askForRecipient lists the recipients that an ambiguous name may mean.
-func (cc *commandContext) askForRecipient(s *snapshot, command string, number uint64, m recipient) Answer {
+func (cc *commandContext) askForRecipient(s *snapshot, command string, number uint64, m recipient) Response {
 	l := &numberedList{kind: recipientList, target: number}
 	for _, x := range m.candidates {
 		o := s.option(x)
@@ -208,7 +208,7 @@ func (cc *commandContext) askForRecipient(s *snapshot, command string, number ui
 			args:    wording.OneLine(m.rest),
 		})
 	}
-	return cc.withList(l, cc.answerf("%s:", wording.Capital(ambiguityText(m))))
+	return cc.withList(l, cc.answerf("%s:", wording.Capitalize(ambiguityText(m))))
 }
 
 // option returns a recipient as a list option.

@@ -31,7 +31,7 @@ const varQuestionText = "question"
 
 // recordQuestion runs "!record [#DEPARTMENT] CHANNEL [TOPIC] [NAME=VALUE]... [text=QUESTION]" and
 // "!record undo".
-func recordQuestion(cc *commandContext, inv invocation) Answer {
+func recordQuestion(cc *commandContext, inv invocation) Response {
 	var departments []*desk.Department
 	var last *desk.RecordedQuestion
 	cc.view(func(r desk.Reader) error {
@@ -93,7 +93,7 @@ func recordQuestion(cc *commandContext, inv invocation) Answer {
 		withSteps(cc.step("Undo it", "record", 0).withArgs("undo"))
 }
 
-func (cc *commandContext) undoRecord(inv invocation, d *desk.Department, last *desk.RecordedQuestion) Answer {
+func (cc *commandContext) undoRecord(inv invocation, d *desk.Department, last *desk.RecordedQuestion) Response {
 	if last == nil || cc.now.Sub(last.Recorded) > recordUndoWindow {
 		return cc.refusef("Not undone", "you haven't recorded a question in the past hour.")
 	}
@@ -163,7 +163,7 @@ func chooseOption(what, typed string, all []string) (option, problem string) {
 	case len(candidates) == 0:
 		candidates = all
 	}
-	return "", what + " can be " + wording.Either(candidates)
+	return "", what + " can be " + wording.ListWithOr(candidates)
 }
 
 // setRecordDetail applies one NAME=VALUE argument to x.
@@ -188,7 +188,7 @@ func setRecordDetail(x *desk.RecordQuestion, d *desk.Department, detail desk.Fie
 	default:
 		f := staffField(d, detail.Name)
 		if f == nil {
-			return "the department has no field " + wording.Cut(detail.Name, 40)
+			return "the department has no field " + wording.Truncate(detail.Name, 40)
 		}
 
 		detail.Name = f.Name

@@ -59,7 +59,7 @@ func (cc *commandContext) competesWithList(inv invocation, p *desk.RedactionPrev
 }
 
 // redactWord calls remove once it is clear which matches of a word the sender means, and otherwise asks.
-func (cc *commandContext) redactWord(inv invocation, typed string, remove func(word string) Answer) Answer {
+func (cc *commandContext) redactWord(inv invocation, typed string, remove func(word string) Response) Response {
 	preview := func(word string) *desk.RedactionPreview {
 		return get(cc, func(r desk.Reader) *desk.RedactionPreview { return redaction.Preview(r, inv.number(), word) })
 	}
@@ -71,7 +71,7 @@ func (cc *commandContext) redactWord(inv invocation, typed string, remove func(w
 		case ok:
 		case cc.in.Previews && inv.chat != 0:
 			_ = cc.RecordRead(cc.ctx, cc.in.Actor, desk.AuditChat, inv.chat) // retried later; reads need no quorum
-			return Answer{Text: problem, Preview: p}
+			return Response{Text: problem, Preview: p}
 		case cc.needsConfirmation(inv, p), word != typed && preview(typed) != nil: // the quotation marks may be meant
 			return cc.askWhichMatches(inv, p)
 		}
@@ -85,7 +85,7 @@ func (cc *commandContext) redactWord(inv invocation, typed string, remove func(w
 }
 
 // askWhichMatches gives only counts, because any text would stay in the client's history.
-func (cc *commandContext) askWhichMatches(inv invocation, p *desk.RedactionPreview) Answer {
+func (cc *commandContext) askWhichMatches(inv invocation, p *desk.RedactionPreview) Response {
 	l := &numberedList{kind: lineList, target: inv.number()}
 	add := func(label string, choice redaction.Choice) {
 		if _, ok := choice.Check(p); ok {
@@ -120,7 +120,7 @@ func (cc *commandContext) askWhichMatches(inv invocation, p *desk.RedactionPrevi
 
 // askAboutListNumber asks what "!redact 2" means after a list of things to redact. The entries keep their
 // numbers, so that "!2" still picks the one that the sender had in mind.
-func (cc *commandContext) askAboutListNumber(inv invocation) (a Answer, asked bool) {
+func (cc *commandContext) askAboutListNumber(inv invocation) (a Response, asked bool) {
 	current := cc.currentList()
 	if current == nil || current.kind != lineList || inv.fromForm || len(inv.items) > 0 {
 		return a, false

@@ -60,7 +60,7 @@ func commandReference(t *testing.T) string {
 
 	var out strings.Builder
 	for _, section := range append(slices.Clone(topics), consortium) {
-		fmt.Fprintf(&out, "\n## %s\n\n", wording.Capital(string(section)))
+		fmt.Fprintf(&out, "\n## %s\n\n", wording.Capitalize(string(section)))
 		out.WriteString("| Command | Description | Applies to | Role |\n| --- | --- | --- | --- |\n")
 		out.WriteString(rows[section])
 	}
@@ -69,7 +69,7 @@ func commandReference(t *testing.T) string {
 }
 
 func referenceRow(cmd *command) string {
-	description := wording.Capital(cmd.help) + "."
+	description := wording.Capitalize(cmd.help) + "."
 	if cmd.ticket.help != "" {
 		description += "<br>In a ticket: " + cmd.ticket.help + "."
 	}

@@ -16,7 +16,7 @@ import (
 // attempt describes a refused action, with the context needed to explain the refusal.
 type attempt struct {
 	me        string
-	place     Place
+	place     Conversation
 	chat      uint64
 	ticket    uint64
 	command   string // "" for a plain message
@@ -26,7 +26,7 @@ type attempt struct {
 }
 
 // explain returns a sentence that describes the refusal, and suggested next steps.
-func (a attempt) explain(r desk.Reader, err *desk.Error, now desk.Time) (text string, next []Step) {
+func (a attempt) explain(r desk.Reader, err *desk.Error, now desk.Time) (text string, next []NextStep) {
 	if err.Chat != 0 {
 		a.chat = err.Chat
 	}
@@ -39,19 +39,19 @@ func (a attempt) explain(r desk.Reader, err *desk.Error, now desk.Time) (text st
 }
 
 // step returns a single step that targets the attempt's chat or ticket.
-func (a attempt) step(label, command string) []Step {
-	return []Step{stepAt(a.place, label, command, a.chat+a.ticket)}
+func (a attempt) step(label, command string) []NextStep {
+	return []NextStep{stepAt(a.place, label, command, a.chat+a.ticket)}
 }
 
 // formStep is like step, for a command whose arguments the user must fill in.
-func (a attempt) formStep(label, command, words string) []Step {
+func (a attempt) formStep(label, command, words string) []NextStep {
 	s := a.step(label, command)[0].withArgs(words)
 	s.Form = command
-	return []Step{s}
+	return []NextStep{s}
 }
 
 // thenSend is like step, but adds a !send step if there is unsent text.
-func (a attempt) thenSend(label, command string) []Step {
+func (a attempt) thenSend(label, command string) []NextStep {
 	steps := a.step(label, command)
 	if a.text != "" {
 		steps = append(steps, a.step("Send your message to the patron afterwards", "send")...)
@@ -60,14 +60,14 @@ func (a attempt) thenSend(label, command string) []Step {
 }
 
 // reason returns the cause of the refusal as a clause, and suggested next steps.
-func (a attempt) reason(r desk.Reader, err *desk.Error, now desk.Time) (why string, next []Step) {
+func (a attempt) reason(r desk.Reader, err *desk.Error, now desk.Time) (why string, next []NextStep) {
 	who := "a colleague"
 	switch err.Staff {
 	case "":
 	case a.me:
 		who = "you"
 	default:
-		who = Names(r)(err.Staff)
+		who = PublicNames(r)(err.Staff)
 	}
 
 	switch err.Code {
@@ -83,7 +83,7 @@ func (a attempt) reason(r desk.Reader, err *desk.Error, now desk.Time) (why stri
 			}
 			queue := typedOnly(stepAt(a.place, "See who else is waiting", "queue", 0))
 			return fmt.Sprintf("%s has promised to claim chat %d%s", who, a.chat, until),
-				append([]Step{queue}, a.thenSend("Claim it anyway", "claim!")...)
+				append([]NextStep{queue}, a.thenSend("Claim it anyway", "claim!")...)
 		}
 
 		if err.Field != desk.FieldKey && a.ticket == 0 {
@@ -107,7 +107,7 @@ func (a attempt) reason(r desk.Reader, err *desk.Error, now desk.Time) (why stri
 		}
 		next = a.formStep("Add one", "email", "EMAIL")
 	case desk.NewerMessage:
-		return a.newerMessageReason(r, err), []Step{
+		return a.newerMessageReason(r, err), []NextStep{
 			typedOnly(stepAt(a.place, "Read the chat first", HistoryCommand, a.chat)),
 			{Label: "Close it anyway", Command: syntaxAt(a.place, "close!", a.chat) + a.retryArgs},
 		}
@@ -188,7 +188,7 @@ func withArticle(r desk.Role) string {
 }
 
 // stepsAfterEnd suggests how to deliver a message to a chat that has ended.
-func (a attempt) stepsAfterEnd() []Step {
+func (a attempt) stepsAfterEnd() []NextStep {
 	if a.text == "" || a.command != "" {
 		return nil
 	}
@@ -212,9 +212,9 @@ func (a attempt) newerMessageReason(r desk.Reader, err *desk.Error) string {
 	return who + " has just written"
 }
 
-// Names returns a function that looks up an account's public name, falling back to the account
+// PublicNames returns a function that looks up an account's public name, falling back to the account
 // name.
-func Names(r desk.Reader) func(account string) string {
+func PublicNames(r desk.Reader) func(account string) string {
 	return func(account string) string {
 		return cmp.Or(wording.OneLine(r.PublicName(account)), account)
 	}

@@ -30,16 +30,16 @@ func refusal(marker, why string) string {
 }
 
 // refusef is answerf for a refusal.
-func (cc *commandContext) refusef(marker, format string, args ...any) Answer {
+func (cc *commandContext) refusef(marker, format string, args ...any) Response {
 	return cc.answerf("%s", refusal(marker, fmt.Sprintf(format, args...)))
 }
 
 // textMarker returns the marker for typed text that has gone nowhere.
 func (cc *commandContext) textMarker() string {
 	switch {
-	case cc.in.Place.Chat != 0:
+	case cc.in.Conversation.Chat != 0:
 		return notSent
-	case cc.in.Place.Ticket != 0:
+	case cc.in.Conversation.Ticket != 0:
 		return notAdded
 	}
 	return notDone

@@ -80,7 +80,7 @@ func (sr *scriptRunner) assertMarker(line string) {
 }
 
 // answersWithoutChange reports whether a command that can change something was used to look something up.
-func answersWithoutChange(p parsedInput, a Answer) bool {
+func answersWithoutChange(p parsedInput, a Response) bool {
 	return a.Preview != nil || (p.cmd != nil && (p.cmd.name == "lookup" || p.cmd.name == "swap")) || strings.Contains(a.Text, "cancelled")
 }
 

@@ -73,7 +73,7 @@ func (cc *commandContext) hasFailedReply(ticket *desk.Ticket) bool {
 
 // offerProposal lists the replies that accepting a chat's proposed address resends, and returns the step
 // that accepts it. A proposal that resends nothing is left to the ticket.
-func (cc *commandContext) offerProposal(chat *desk.Chat) (lines []string, next []Step) {
+func (cc *commandContext) offerProposal(chat *desk.Chat) (lines []string, next []NextStep) {
 	proposals := find(cc, func(r desk.Reader) ([]desk.AddressProposal, error) {
 		t, err := r.TicketOf(chat.Number)
 		if err != nil || !r.CanInChat(chat, desk.AnnotateChat) {

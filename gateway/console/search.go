@@ -36,7 +36,7 @@ func hasFilter(query string) bool {
 	})
 }
 
-func runSearch(cc *commandContext, inv invocation) Answer {
+func runSearch(cc *commandContext, inv invocation) Response {
 	query := wording.OneLine(inv.args)
 	if strings.HasPrefix(query, "patron:") && isEmailAddress(query) {
 		query = trimFullStop(query)
@@ -54,7 +54,7 @@ func runSearch(cc *commandContext, inv invocation) Answer {
 	nothing := len(found.FAQs)+len(found.Hits)+len(found.Questions) == 0
 	if nothing && !hasFilter(query) {
 		// Find returns only confident matches. The closest FAQs are better than nothing.
-		hits := cc.findFAQs(invocation{chat: cc.in.Place.Chat, ticket: cc.in.Place.Ticket, args: query})
+		hits := cc.findFAQs(invocation{chat: cc.in.Conversation.Chat, ticket: cc.in.Conversation.Ticket, args: query})
 		found.FAQs = hits[:min(len(hits), maxFoundFAQs)]
 	}
 
@@ -66,7 +66,7 @@ func runSearch(cc *commandContext, inv invocation) Answer {
 		found.Remarks = append(found.Remarks, "These match only some of your words.")
 	}
 
-	var next []Step
+	var next []NextStep
 	if byStaff := searchtext.StaffQuery(query, get(cc, desk.Reader.StaffList)); byStaff != "" && canRepeat(byStaff) {
 		next = append(next, cc.step("Search that colleague's conversations", "find", 0).withArgs(byStaff))
 	}
@@ -74,7 +74,7 @@ func runSearch(cc *commandContext, inv invocation) Answer {
 		next = append(next, cc.step("Search without the exclusion", "find", 0).withArgs(found.WithoutExclusions))
 	}
 
-	remarks := wording.Cut(straightQuotes.Replace(strings.Join(append(found.Remarks, ""), " ")), 1000)
+	remarks := wording.Truncate(straightQuotes.Replace(strings.Join(append(found.Remarks, ""), " ")), 1000)
 	l := &numberedList{kind: hitList}
 	in, departments := cc.listDepartments(mapSlice(found.Hits, func(h desk.SearchHit) string { return h.Department }))
 	for i, h := range found.Hits {

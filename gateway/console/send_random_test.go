@@ -28,7 +28,7 @@ var (
 // randomTalk is Sally's random conversation in one chat or ticket.
 type randomTalk struct {
 	*scriptRunner
-	place   Place
+	place   Conversation
 	log     []string
 	reached map[string]int
 
@@ -46,7 +46,7 @@ func TestRandomConversations(t *testing.T) {
 	reached := map[string]int{}
 	for seed := range testenv.Size(24, 100) {
 		r := rand.New(rand.NewPCG(uint64(seed), 1))
-		talk := newRandomTalk(t, []Place{{Chat: 1}, {Ticket: 3}}[seed%2], reached)
+		talk := newRandomTalk(t, []Conversation{{Chat: 1}, {Ticket: 3}}[seed%2], reached)
 		for i := range 40 {
 			switch n := r.IntN(20); {
 			case n < 5:
@@ -71,8 +71,8 @@ func TestRandomConversations(t *testing.T) {
 	}
 }
 
-func newRandomTalk(t *testing.T, place Place, reached map[string]int) *randomTalk {
-	talk := &randomTalk{scriptRunner: newScriptRunner(t), place: place, reached: reached}
+func newRandomTalk(t *testing.T, conversation Conversation, reached map[string]int) *randomTalk {
+	talk := &randomTalk{scriptRunner: newScriptRunner(t), place: conversation, reached: reached}
 	talk.s.openChat("Mia", desk.OpenChat{Department: "reference", Question: "How do I renew?"})
 	talk.s.openChat("Noor", desk.OpenChat{Department: "reference", Question: "Hello?"})
 	talk.s.mustDo(staff("sally"), &desk.ClaimChat{Chat: 1})
@@ -85,8 +85,8 @@ func (talk *randomTalk) fail(format string, args ...any) {
 	talk.t.Fatalf("%s, after:\n%s", fmt.Sprintf(format, args...), strings.Join(talk.log, "\n"))
 }
 
-func (talk *randomTalk) typeAt(c *Console, place Place, body string) Answer {
-	in := talk.input("sally", place, "")
+func (talk *randomTalk) typeAt(c *Console, conversation Conversation, body string) Response {
+	in := talk.input("sally", conversation, "")
 	in.Body = body
 	return handle(talk.t, c, in)
 }
@@ -154,28 +154,28 @@ func (talk *randomTalk) wait(d time.Duration) {
 			talk.seq = e.Seq
 			var text string
 			talk.s.read(staff("sally"), func(r desk.Reader) error {
-				text, _ = EventLine(r, "sally", e)
+				text, _ = EventForXMPP(r, "sally", e)
 				return nil
 			})
 
-			var place Place
+			var conversation Conversation
 			if e.Chat == 1 {
-				place.Chat = 1
+				conversation.Chat = 1
 			}
-			talk.trySuggestions(place, text)
+			talk.trySuggestions(conversation, text)
 		}
 	}
 }
 
 // trySuggestions types each command that text suggests, on a copy of the desk.
-func (talk *randomTalk) trySuggestions(shownAt Place, text string) {
+func (talk *randomTalk) trySuggestions(shownAt Conversation, text string) {
 	for _, m := range suggestionRE.FindAllStringSubmatch(text, -1) {
 		c := talk.forkConsole()
-		place := shownAt
+		conversation := shownAt
 		if strings.HasSuffix(m[1], "the bot") {
-			place = Place{}
+			conversation = Conversation{}
 		}
-		if a := talk.typeAt(c, place, m[2]); a.Refused != nil || a.Held || (rejectionRE.MatchString(a.Text) && !asksBeforeSending(a)) {
+		if a := talk.typeAt(c, conversation, m[2]); a.Refused != nil || a.Held || (rejectionRE.MatchString(a.Text) && !asksBeforeSending(a)) {
 			talk.fail("%q suggests %q, which answers %q", text, m[2], a.Text)
 		}
 		talk.reached[m[2]]++

@@ -17,7 +17,7 @@ import (
 // commands are available and to build forms.
 type snapshot struct {
 	me        string
-	place     Place
+	place     Conversation
 	now       desk.Time
 	role      desk.Role
 	ownDepts  []string          // the sender's departments
@@ -46,7 +46,7 @@ type snapshot struct {
 
 // snapshot reads the sender's snapshot. It is empty if that fails.
 func (cc *commandContext) snapshot() *snapshot {
-	s := &snapshot{me: cc.me(), place: cc.in.Place, now: cc.now}
+	s := &snapshot{me: cc.me(), place: cc.in.Conversation, now: cc.now}
 	cc.view(s.read)
 	if cc.err != nil {
 		return &snapshot{me: s.me, place: s.place, now: s.now}
@@ -60,7 +60,7 @@ func (cc *commandContext) minimalSnapshot() *snapshot {
 	if cc.atBot() {
 		return cc.snapshot()
 	}
-	s := &snapshot{me: cc.me(), place: cc.in.Place, now: cc.now}
+	s := &snapshot{me: cc.me(), place: cc.in.Conversation, now: cc.now}
 	cc.view(s.readPlace)
 	return s
 }
@@ -241,7 +241,7 @@ func (s *snapshot) chatLine(chat *desk.Chat) string {
 func (s *snapshot) chatStatus(chat *desk.Chat) string {
 	switch chat.List() {
 	case desk.Waiting:
-		return "waiting " + wording.Roughly(s.now.Sub(chat.Since))
+		return "waiting " + wording.ShortDuration(s.now.Sub(chat.Since))
 	case desk.Claimed:
 		if chat.Unreachable() && chat.Answered {
 			return "with " + s.nameOrYou(chat.Owner) + ", reply not seen"
@@ -249,10 +249,10 @@ func (s *snapshot) chatStatus(chat *desk.Chat) string {
 		if chat.Owner == s.me {
 			yours := "yours, answered"
 			if since := s.waitingSince[chat.Number]; since != 0 {
-				yours = "yours, waiting " + wording.Roughly(s.now.Sub(since)) + " for an answer"
+				yours = "yours, waiting " + wording.ShortDuration(s.now.Sub(since)) + " for an answer"
 			}
 			if until := chat.Promise.Until; until > s.now {
-				yours += ", expects you in " + wording.Roughly(until.Sub(s.now))
+				yours += ", expects you in " + wording.ShortDuration(until.Sub(s.now))
 			}
 			if line := s.slots.SlotOf(chat.Number, 0); line != 0 {
 				yours += fmt.Sprintf(", on line %d", line)
@@ -263,9 +263,9 @@ func (s *snapshot) chatStatus(chat *desk.Chat) string {
 
 		if since := s.waitingSince[chat.Number]; since != 0 {
 			return fmt.Sprintf("with %s, waiting %s for an answer",
-				s.publicName(chat.Owner), wording.Roughly(s.now.Sub(since)))
+				s.publicName(chat.Owner), wording.ShortDuration(s.now.Sub(since)))
 		}
-		return fmt.Sprintf("with %s for %s", s.publicName(chat.Owner), wording.Roughly(s.now.Sub(chat.ClaimedAt)))
+		return fmt.Sprintf("with %s for %s", s.publicName(chat.Owner), wording.ShortDuration(s.now.Sub(chat.ClaimedAt)))
 	case desk.Missed:
 		return "missed " + wording.Ago(s.now, chat.EndTime())
 	case desk.Ticketed:

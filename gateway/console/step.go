@@ -9,9 +9,9 @@ import (
 	"strings"
 )
 
-// Step is a suggested follow-up command in an Answer. In a chat or ticket, answers give steps instead of
+// NextStep is a suggested follow-up command in a Response. In a chat or ticket, answers give steps instead of
 // asking questions, because a plain reply would go to the patron.
-type Step struct {
+type NextStep struct {
 	Label   string // button label, such as "Claim it"
 	Command string // what to type, such as "!claim" or "!email EMAIL"
 	Bot     bool   // Command must be sent to the desk's bot, not typed in this conversation
@@ -19,7 +19,7 @@ type Step struct {
 }
 
 // String returns the step as a line: "Claim it: !claim".
-func (s Step) String() string {
+func (s NextStep) String() string {
 	if s.Bot {
 		return s.Label + ", at the bot: " + s.Command
 	}
@@ -27,12 +27,12 @@ func (s Step) String() string {
 }
 
 // stepAt returns a step that runs command on a chat or ticket, in the syntax used at place.
-func stepAt(place Place, label, command string, number uint64) Step {
-	return Step{Label: label, Command: syntaxAt(place, command, number)}
+func stepAt(conversation Conversation, label, command string, number uint64) NextStep {
+	return NextStep{Label: label, Command: syntaxAt(conversation, command, number)}
 }
 
 // withArgs adds arguments to a step's command.
-func (s Step) withArgs(args string) Step {
+func (s NextStep) withArgs(args string) NextStep {
 	if args == "" {
 		return s
 	}
@@ -43,25 +43,25 @@ func (s Step) withArgs(args string) Step {
 
 // step returns a step for the sender. If the command can't target that number from the current chat
 // or ticket, the step refers the sender to the bot.
-func (cc *commandContext) step(label, command string, number uint64) Step {
+func (cc *commandContext) step(label, command string, number uint64) NextStep {
 	cmd := cc.grammar.byName[command]
-	if cc.atBot() || number == 0 || number == cc.in.Place.number() || cmd.number == anyNumber {
-		return stepAt(cc.in.Place, label, command, number)
+	if cc.atBot() || number == 0 || number == cc.in.Conversation.number() || cmd.number == anyNumber {
+		return stepAt(cc.in.Conversation, label, command, number)
 	}
-	s := stepAt(Place{}, label, command, number)
+	s := stepAt(Conversation{}, label, command, number)
 	s.Bot = true
 	return s
 }
 
 // formStep is like step, but appends upper-case placeholders that the sender must fill in.
-func (cc *commandContext) formStep(label, command string, number uint64, words string) Step {
+func (cc *commandContext) formStep(label, command string, number uint64, words string) NextStep {
 	s := cc.step(label, command, number).withArgs(words)
 	s.Form = command
 	return s
 }
 
 // exampleStep is like formStep, for arguments that have no form. The web UI omits such steps.
-func (cc *commandContext) exampleStep(label, command, words string) Step {
+func (cc *commandContext) exampleStep(label, command, words string) NextStep {
 	s := cc.formStep(label, command, 0, words)
 	s.Form = noForm
 	return s
@@ -70,22 +70,22 @@ func (cc *commandContext) exampleStep(label, command, words string) Step {
 // sendAnyway labels the step that releases a held text.
 const sendAnyway = "Send it to the patron anyway"
 
-// noForm is the Step.Form of a step that can only be typed.
+// noForm is the NextStep.Form of a step that can only be typed.
 const noForm = "-"
 
 // typedOnly returns s as a step that the web UI omits.
-func typedOnly(s Step) Step {
+func typedOnly(s NextStep) NextStep {
 	s.Form = noForm
 	return s
 }
 
 // menuStep opens the "!" menu.
-var menuStep = Step{Label: "See what you can do now", Command: "!"}
+var menuStep = NextStep{Label: "See what you can do now", Command: "!"}
 
-func (cc *commandContext) helpStep() Step { return cc.step("See the commands", "help", 0) }
+func (cc *commandContext) helpStep() NextStep { return cc.step("See the commands", "help", 0) }
 
 // usageHelpStep returns the step that explains the named command, or else all of them.
-func (cc *commandContext) usageHelpStep(name string) Step {
+func (cc *commandContext) usageHelpStep(name string) NextStep {
 	if cc.grammar.byName[name] == nil {
 		return typedOnly(cc.helpStep())
 	}
@@ -93,26 +93,26 @@ func (cc *commandContext) usageHelpStep(name string) Step {
 }
 
 // withText sets the text of an answer.
-func (a Answer) withText(format string, args ...any) Answer {
+func (a Response) withText(format string, args ...any) Response {
 	a.Text = fmt.Sprintf(format, args...)
 	return a
 }
 
 // withSteps adds steps to an answer.
-func (a Answer) withSteps(steps ...Step) Answer {
+func (a Response) withSteps(steps ...NextStep) Response {
 	a.Next = append(a.Next, steps...)
 	return a
 }
 
 // withLeadingSteps is like withSteps, for a text whose first line introduces a long quotation.
 // The steps follow that line, because some XMPP clients fold long messages.
-func (a Answer) withLeadingSteps(steps ...Step) Answer {
+func (a Response) withLeadingSteps(steps ...NextStep) Response {
 	a.StepsLead = true
 	return a.withSteps(steps...)
 }
 
 // withLink adds a labelled link below the steps, unless url is empty.
-func (a Answer) withLink(label, url string) Answer {
+func (a Response) withLink(label, url string) Response {
 	if url != "" {
 		a.Links = append(a.Links, label+": "+url)
 	}
@@ -121,7 +121,7 @@ func (a Answer) withLink(label, url string) Answer {
 
 // Written renders the answer for XMPP clients: the text, the unsent text, the choices, the steps and
 // the links.
-func (a Answer) Written() string {
+func (a Response) Written() string {
 	if a.Text == "" {
 		return ""
 	}
@@ -145,12 +145,12 @@ func (a Answer) Written() string {
 	if a.StepsLead {
 		at = 1
 	}
-	lines = slices.Insert(lines, at, mapSlice(a.Next, Step.String)...)
+	lines = slices.Insert(lines, at, mapSlice(a.Next, NextStep.String)...)
 	return strings.Join(append(lines, a.Links...), "\n")
 }
 
 // textWithUnsent appends the sender's unsent text unchanged, so that they can copy it.
-func (a Answer) textWithUnsent() string {
+func (a Response) textWithUnsent() string {
 	if a.Unsent == "" {
 		return a.Text
 	}
@@ -158,7 +158,7 @@ func (a Answer) textWithUnsent() string {
 }
 
 // key returns what to type for choice i.
-func (a Answer) key(i int) string {
+func (a Response) key(i int) string {
 	if a.Keys != nil {
 		return a.Keys[i]
 	}
@@ -167,7 +167,7 @@ func (a Answer) key(i int) string {
 
 // OnPage renders the answer for the web UI, which shows choices and steps as buttons. It includes
 // the unsent text unless that is held, in which case the page already displays it.
-func (a Answer) OnPage() string {
+func (a Response) OnPage() string {
 	if a.Held {
 		return a.Text
 	}
@@ -175,10 +175,10 @@ func (a Answer) OnPage() string {
 }
 
 // Buttons returns the choices and then the steps that the web UI shows as buttons.
-func (a Answer) Buttons() []Step {
-	var out []Step
+func (a Response) Buttons() []NextStep {
+	var out []NextStep
 	for i, label := range a.Choices {
-		out = append(out, Step{Label: label, Command: "!" + strings.TrimPrefix(a.key(i), "!")})
+		out = append(out, NextStep{Label: label, Command: "!" + strings.TrimPrefix(a.key(i), "!")})
 	}
 
 	for _, s := range a.Next {

@@ -342,12 +342,12 @@ func TestFormMatchesTypedCommand(t *testing.T) {
 				}
 
 				here = func(in Input) Input {
-					in.Place = Place{Ticket: 3}
+					in.Conversation = Conversation{Ticket: 3}
 					return in
 				}
 			}
 
-			typed := captureCommand(t, m, before, func(ctx context.Context, c *Console) (Answer, error) {
+			typed := captureCommand(t, m, before, func(ctx context.Context, c *Console) (Response, error) {
 				return c.Handle(ctx, here(chatInput(p.by, p.typed, 1)))
 			})
 
@@ -356,13 +356,13 @@ func TestFormMatchesTypedCommand(t *testing.T) {
 				bot.Body = "close! 1 renewals"
 			}
 
-			bot.Place = Place{}
-			ways := map[string]func(context.Context, *Console) (Answer, error){
-				"typed at the bot": func(ctx context.Context, c *Console) (Answer, error) { return c.Handle(ctx, bot) },
-				"filled in at its address": func(ctx context.Context, c *Console) (Answer, error) {
+			bot.Conversation = Conversation{}
+			ways := map[string]func(context.Context, *Console) (Response, error){
+				"typed at the bot": func(ctx context.Context, c *Console) (Response, error) { return c.Handle(ctx, bot) },
+				"filled in at its address": func(ctx context.Context, c *Console) (Response, error) {
 					return c.Submit(ctx, here(chatInput(p.by, "", 1)), p.name, p.values)
 				},
-				"filled in at the bot": func(ctx context.Context, c *Console) (Answer, error) {
+				"filled in at the bot": func(ctx context.Context, c *Console) (Response, error) {
 					values := map[string][]string{"chat": {number}}
 					for k, v := range p.values {
 						values[k] = v
@@ -388,7 +388,7 @@ func TestFormMatchesTypedCommand(t *testing.T) {
 
 // captureCommand runs an action on a copy of m, and returns the single accepted command that it
 // must produce.
-func captureCommand(t *testing.T, m *deskStore, before func(*deskStore), do func(context.Context, *Console) (Answer, error)) desk.Request {
+func captureCommand(t *testing.T, m *deskStore, before func(*deskStore), do func(context.Context, *Console) (Response, error)) desk.Request {
 	t.Helper()
 	s, c := m.clone(t)
 	if before != nil {
@@ -425,24 +425,24 @@ func TestEveryOfferedCommandHasAForm(t *testing.T) {
 		}
 
 		accounts := []string{"sally", "ben"}
-		places := []Place{{}, {Chat: 1}}
+		places := []Conversation{{}, {Chat: 1}}
 		if p.ticket {
-			places[1] = Place{Ticket: 3}
+			places[1] = Conversation{Ticket: 3}
 		}
 		if i == 0 {
 			accounts = append(accounts, "tom", "vera", "dora", "nobody")
-			places = append(places, Place{Chat: 2}, Place{Chat: 9}, Place{Ticket: 3})
+			places = append(places, Conversation{Chat: 2}, Conversation{Chat: 9}, Conversation{Ticket: 3})
 		}
 
 		for _, account := range accounts {
-			for _, place := range places {
-				for _, i := range c.Commands(ctx, staff(account), place) {
+			for _, conversation := range places {
+				for _, i := range c.Commands(ctx, staff(account), conversation) {
 					offered[i.Name] = true
-					f, err := c.Form(ctx, staff(account), place, i.Name)
+					f, err := c.Form(ctx, staff(account), conversation, i.Name)
 					if err != nil || f.Title != i.Label || f.Instructions == "" {
-						t.Errorf("%s at %v: %s: %+v, %v", account, place, i.Name, f, err)
+						t.Errorf("%s at %v: %s: %+v, %v", account, conversation, i.Name, f, err)
 					}
-					if cmd := c.grammar.lookup(i.Name); cmd.fields != nil && place.Ticket == 0 && len(f.Fields) == 0 {
+					if cmd := c.grammar.lookup(i.Name); cmd.fields != nil && conversation.Ticket == 0 && len(f.Fields) == 0 {
 						t.Errorf("%s: no fields", i.Name)
 					}
 				}
@@ -470,12 +470,12 @@ func TestHandleMayBeCalledConcurrently(t *testing.T) {
 		for place := range uint64(4) {
 			all.Go(func() {
 				for _, body := range []string{"!", "!1", "!tags", "!2", "!help", "!queue", "!note x", "hello", "close"} {
-					in := Input{Actor: desk.StaffActor(account, "s"), Place: Place{Chat: place}, Body: body}
+					in := Input{Actor: desk.StaffActor(account, "s"), Conversation: Conversation{Chat: place}, Body: body}
 					if _, err := c.Handle(context.Background(), in); err != nil {
 						t.Error(err)
 					}
 				}
-				c.Commands(context.Background(), desk.StaffActor(account, "s"), Place{Chat: place})
+				c.Commands(context.Background(), desk.StaffActor(account, "s"), Conversation{Chat: place})
 			})
 		}
 	}
@@ -532,7 +532,7 @@ func TestForPagesOmitsJIDs(t *testing.T) {
 		want bool
 	}{{c.ForPages(), false}, {c, true}} {
 		in := chatInput("sally", "ticket reference mia@example.org Old maps", len(s.done))
-		in.Place = Place{}
+		in.Conversation = Conversation{}
 		a, err := tc.c.Handle(t.Context(), in)
 		if err != nil || !strings.Contains(a.Text, "You have created ticket") || strings.Contains(a.Text, "@chat.") != tc.want {
 			t.Errorf("got %q, %v, want a new ticket, with JID: %t", a.Text, err, tc.want)

@@ -65,8 +65,8 @@ func (cc *commandContext) taggable(inv invocation) *taggable {
 }
 
 // withTaggable adapts run to a runFunc by loading the target's tag state first.
-func withTaggable(run func(*commandContext, invocation, *taggable) Answer) runFunc {
-	return func(cc *commandContext, inv invocation) Answer {
+func withTaggable(run func(*commandContext, invocation, *taggable) Response) runFunc {
+	return func(cc *commandContext, inv invocation) Response {
 		target := cc.taggable(inv)
 		if target == nil {
 			return cc.notFound(inv)
@@ -92,9 +92,9 @@ func newTagList(command string, number uint64, tags, applied []string) *numbered
 
 // parseTagArgs returns the current names of the tags in a command's arguments. If one is unknown or
 // ambiguous, it returns nil and the answer to give.
-func (cc *commandContext) parseTagArgs(inv invocation, target *taggable) (*tagMatch, Answer) {
+func (cc *commandContext) parseTagArgs(inv invocation, target *taggable) (*tagMatch, Response) {
 	if inv.items != nil || inv.args == "" {
-		return &tagMatch{tags: target.rules.CurrentTags(target.formTags(inv.items))}, Answer{}
+		return &tagMatch{tags: target.rules.CurrentTags(target.formTags(inv.items))}, Response{}
 	}
 
 	l := cc.currentList()
@@ -117,13 +117,13 @@ func (cc *commandContext) parseTagArgs(inv invocation, target *taggable) (*tagMa
 
 	if found.ok() {
 		found.tags = target.rules.CurrentTags(found.tags)
-		return &found, Answer{}
+		return &found, Response{}
 	}
 	return nil, cc.unknownTagAnswer(inv, target, found)
 }
 
 // unknownTagAnswer reports an unknown tag, or lists the candidates for an ambiguous one.
-func (cc *commandContext) unknownTagAnswer(inv invocation, target *taggable, found tagMatch) Answer {
+func (cc *commandContext) unknownTagAnswer(inv invocation, target *taggable, found tagMatch) Response {
 	if len(found.candidates) > 0 {
 		return cc.withList(newTagList(inv.cmd.name, inv.number(), found.candidates, target.applied),
 			cc.refusef(notDone, "%s is not a whole tag. These match:", quoted(found.unknown, 40)))
@@ -135,44 +135,44 @@ func (cc *commandContext) unknownTagAnswer(inv invocation, target *taggable, fou
 	return cc.refusef(notDone, "there is no tag %s%s.", quoted(found.unknown, 40), cc.inDepartment(target.department)).withSteps(list)
 }
 
-func addTags(cc *commandContext, inv invocation, target *taggable) Answer {
+func addTags(cc *commandContext, inv invocation, target *taggable) Response {
 	if inv.items == nil && inv.args == "" {
 		return listTags(cc, inv)
 	}
 
-	found, answer := cc.parseTagArgs(inv, target)
+	found, response := cc.parseTagArgs(inv, target)
 	if found == nil {
-		return answer
+		return response
 	}
 	if len(found.tags) == 0 {
 		return cc.refusef(notDone, "please name a tag.")
 	}
 
 	if inv.ticket != 0 {
-		answer = cc.editTicket(inv, ticketops.Tag(found.tags, nil), "Not tagged")
+		response = cc.editTicket(inv, ticketops.Tag(found.tags, nil), "Not tagged")
 	} else {
-		answer = cc.do(inv, &desk.TagChat{Chat: inv.chat, Tags: found.tags}, "Not tagged")
+		response = cc.do(inv, &desk.TagChat{Chat: inv.chat, Tags: found.tags}, "Not tagged")
 	}
 
-	if answer.Reply.Value == desk.ResultWrapUp {
-		return cc.answeredAnswer(answer, found.tags)
+	if response.Reply.Value == desk.ResultWrapUp {
+		return cc.answeredAnswer(response, found.tags)
 	}
 
 	already := ""
-	if answer.Reply.Seq == 0 {
+	if response.Reply.Seq == 0 {
 		already = " already"
 	}
-	answer = answer.withText("%s is%s tagged %s.", wording.Capital(inv.chatOrTicket()), already, formatTags(found.tags))
+	response = response.withText("%s is%s tagged %s.", wording.Capitalize(inv.chatOrTicket()), already, formatTags(found.tags))
 
 	kept := slices.DeleteFunc(slices.Clone(target.applied), func(tag string) bool { return slices.Contains(found.tags, tag) })
 	if cc.rerun && len(kept) > 0 {
-		answer.Text += " Editing a command doesn't undo it, so it is also still tagged " + formatTags(kept) + "."
-		return answer.withSteps(cc.step("Remove a tag", "untag", inv.number()))
+		response.Text += " Editing a command doesn't undo it, so it is also still tagged " + formatTags(kept) + "."
+		return response.withSteps(cc.step("Remove a tag", "untag", inv.number()))
 	}
-	return answer
+	return response
 }
 
-func removeTag(cc *commandContext, inv invocation, target *taggable) Answer {
+func removeTag(cc *commandContext, inv invocation, target *taggable) Response {
 	if inv.items == nil && inv.args == "" {
 		if len(target.applied) == 0 {
 			return cc.refusef("Not removed", "%s has no tags.", inv.chatOrTicket()).withSteps(cc.step("See the tags", "tags", inv.number()))
@@ -189,24 +189,24 @@ func removeTag(cc *commandContext, inv invocation, target *taggable) Answer {
 		removable.allowed = slices.Concat(target.applied, target.allowed)
 	}
 
-	found, answer := cc.parseTagArgs(inv, &removable)
+	found, response := cc.parseTagArgs(inv, &removable)
 	switch {
 	case found == nil:
-		return answer
+		return response
 	case len(found.tags) != 1:
 		return cc.refusef(notDone, "please remove one tag at a time.")
 	}
 
 	if inv.ticket != 0 {
-		answer = cc.editTicket(inv, ticketops.Tag(nil, found.tags), "Not removed")
+		response = cc.editTicket(inv, ticketops.Tag(nil, found.tags), "Not removed")
 	} else {
-		answer = cc.do(inv, &desk.UntagChat{Chat: inv.chat, Tag: found.tags[0]}, "Not removed")
+		response = cc.do(inv, &desk.UntagChat{Chat: inv.chat, Tag: found.tags[0]}, "Not removed")
 	}
-	return answer.withText("Removed the tag %s from %s.", wording.OneLine(found.tags[0]), inv.chatOrTicket())
+	return response.withText("Removed the tag %s from %s.", wording.OneLine(found.tags[0]), inv.chatOrTicket())
 }
 
 // listTags lists the tags, numbered for one chat or ticket.
-func listTags(cc *commandContext, inv invocation) Answer {
+func listTags(cc *commandContext, inv invocation) Response {
 	n := inv.number()
 	if n == 0 {
 		return cc.allTags()
@@ -219,7 +219,7 @@ func listTags(cc *commandContext, inv invocation) Answer {
 
 	on := ""
 	if len(target.applied) > 0 {
-		on = fmt.Sprintf("%s is tagged %s. ", wording.Capital(inv.chatOrTicket()), formatTags(target.applied))
+		on = fmt.Sprintf("%s is tagged %s. ", wording.Capitalize(inv.chatOrTicket()), formatTags(target.applied))
 	}
 
 	in := cc.inDepartment(target.department)
@@ -237,7 +237,7 @@ func listTags(cc *commandContext, inv invocation) Answer {
 }
 
 // allTags lists the tags of all departments.
-func (cc *commandContext) allTags() Answer {
+func (cc *commandContext) allTags() Response {
 	s := cc.snapshot()
 	var out []string
 	for _, v := range s.activeDepartments() {

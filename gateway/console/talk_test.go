@@ -80,7 +80,7 @@ type scriptRunner struct {
 	seq   uint64
 	n     int
 	about map[string]*desk.OpenChat // what is known of patrons before they ask
-	last  Answer                    // to the latest typed message
+	last  Response                  // to the latest typed message
 }
 
 func newScriptRunner(t *testing.T) *scriptRunner { return newScriptRunnerAt(t, desk.Level) }
@@ -343,13 +343,13 @@ func (sr *scriptRunner) runLine(line string) {
 	sr.printEvents()
 }
 
-func parsePlace(n string) Place {
+func parsePlace(n string) Conversation {
 	digits, ticket := strings.CutPrefix(n, "t")
 	number, _ := strconv.ParseUint(digits, 10, 64)
 	if ticket {
-		return Place{Ticket: number}
+		return Conversation{Ticket: number}
 	}
-	return Place{Chat: number}
+	return Conversation{Chat: number}
 }
 
 // receiveMail adds an incoming email to a ticket.
@@ -417,10 +417,10 @@ func (sr *scriptRunner) deliverMail(ticket uint64, how string) {
 }
 
 // input builds an Input from a script line's bracketed options.
-func (sr *scriptRunner) input(account string, at Place, options string) Input {
+func (sr *scriptRunner) input(account string, at Conversation, options string) Input {
 	sr.n++
 	in := Input{
-		Actor: staff(account), Place: at, ID: fmt.Sprintf("m%d", sr.n),
+		Actor: staff(account), Conversation: at, ID: fmt.Sprintf("m%d", sr.n),
 		Key: desk.IdempotencyKey{Kind: desk.KeyStanza, Principal: "sm-" + account, ID: desk.StanzaID(uint32(1000 + sr.n))},
 	}
 
@@ -463,7 +463,7 @@ func (sr *scriptRunner) input(account string, at Place, options string) Input {
 	return in
 }
 
-func (sr *scriptRunner) typeMessage(account string, at Place, options, body string) {
+func (sr *scriptRunner) typeMessage(account string, at Conversation, options, body string) {
 	in := sr.input(account, at, options)
 	in.Body = body
 	done := len(sr.s.done)
@@ -472,24 +472,24 @@ func (sr *scriptRunner) typeMessage(account string, at Place, options, body stri
 	for o := range strings.SplitSeq(options, ", ") {
 		switch name, id, _ := strings.Cut(o, " "); name {
 		case "corrects":
-			handle = func(ctx context.Context, in Input) (Answer, error) { return sr.c.Correct(ctx, in, id) }
+			handle = func(ctx context.Context, in Input) (Response, error) { return sr.c.Correct(ctx, in, id) }
 		case "retracts":
-			handle = func(ctx context.Context, in Input) (Answer, error) { return sr.c.Retract(ctx, in, id) }
+			handle = func(ctx context.Context, in Input) (Response, error) { return sr.c.Retract(ctx, in, id) }
 		}
 	}
 
-	answer, err := handle(context.Background(), in)
-	sr.last = answer
+	response, err := handle(context.Background(), in)
+	sr.last = response
 	if options == "buttons" {
-		answer = onPage(answer)
+		response = onPage(response)
 	}
 
-	sr.printAnswer(account, answer, err)
+	sr.printAnswer(account, response, err)
 	sr.assertOneKeyedCommand(done)
 }
 
 // onPage renders an answer as the web UI would, with its buttons in square brackets.
-func onPage(a Answer) Answer {
+func onPage(a Response) Response {
 	text := a.OnPage()
 	for _, s := range a.Buttons() {
 		text += fmt.Sprintf(" [%s: %s]", s.Label, s.Command)
@@ -516,7 +516,7 @@ func (sr *scriptRunner) assertOneKeyedCommand(before int) {
 	}
 }
 
-func (sr *scriptRunner) printAnswer(account string, a Answer, err error) {
+func (sr *scriptRunner) printAnswer(account string, a Response, err error) {
 	switch {
 	case err != nil:
 		fmt.Fprintf(sr.out, "  nothing is decided: %v\n", err)
@@ -532,7 +532,7 @@ func (sr *scriptRunner) printAnswer(account string, a Answer, err error) {
 	}
 }
 
-func (sr *scriptRunner) runRequest(account string, at Place, verb, rest string) {
+func (sr *scriptRunner) runRequest(account string, at Conversation, verb, rest string) {
 	ctx := context.Background()
 	switch verb {
 	case "offers":
@@ -582,7 +582,7 @@ func (sr *scriptRunner) runRequest(account string, at Place, verb, rest string) 
 			}
 
 			all, err := r.ChatMessages(chat.Number, 0, 0)
-			text := RosterName(chat, d, account, Names(r))
+			text := RosterName(chat, d, account, PublicNames(r))
 			if verb == "intro" {
 				text = Intro(r, account, chat, "", all, sr.s.Now())
 			}
@@ -614,7 +614,7 @@ func (sr *scriptRunner) ticketIntro(account string, number uint64) {
 		view := sr.c.ReadTicketView(r, account, ticket)
 		view.Entries = all
 		view.Chat = chat
-		fmt.Fprintf(sr.out, "  | %s\n", strings.ReplaceAll(TicketIntro(view, Names(r)), "\n", "\n  | "))
+		fmt.Fprintf(sr.out, "  | %s\n", strings.ReplaceAll(TicketIntro(view, PublicNames(r)), "\n", "\n  | "))
 		return err
 	})
 }
@@ -739,7 +739,7 @@ func (sr *scriptRunner) printEventFor(account string, e desk.Event, named bool) 
 			fmt.Fprintf(sr.out, "  %s gets of %s: %s\n", account, m.From, m.Body)
 		}
 
-		if text, ok := EventLine(r, account, e); ok {
+		if text, ok := EventForXMPP(r, account, e); ok {
 			fmt.Fprintf(sr.out, "  %s is told: %s\n", account, strings.ReplaceAll(text, "\n", "\n    | "))
 		}
 		return nil

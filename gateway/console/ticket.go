@@ -204,7 +204,7 @@ func readTicketForm(inv *invocation, v formValues) string {
 
 // createTicket opens a ticket, optionally from a chat. Every answer includes the chat number, so
 // that the ticket isn't confused with another chat's.
-func createTicket(cc *commandContext, inv invocation) Answer {
+func createTicket(cc *commandContext, inv invocation) Response {
 	trainee := !cc.canOpenTicket(nil)
 	if trainee && inv.chat == 0 {
 		return cc.askForTarget(inv)
@@ -220,7 +220,9 @@ func createTicket(cc *commandContext, inv invocation) Answer {
 			cc.formStep("Create one without a chat", "ticket", 0, "DEPARTMENT EMAIL SUBJECT"))
 	}
 
-	doubts := get(cc, func(r desk.Reader) audience.Doubts { return MissingFromReply(r, inv.chat, inv.answer, nil) })
+	doubts := get(cc, func(r desk.Reader) audience.ConfirmationReasons {
+		return MissingFromReply(r, inv.chat, inv.answer, nil)
+	})
 	doubts.Passage = cc.passageForColleagues(inv.chat, inv.answer)
 	if inv.checkAnswer && doubts.Question() != "" {
 		question := cc.refusef(notCreated, "%s Edit the reply, or tick the last box to send it anyway.", doubts.Question())
@@ -253,17 +255,17 @@ func createTicket(cc *commandContext, inv invocation) Answer {
 	earlier := cc.earlierTicket(inv.chat)
 	before := cc.redirection(inv.chat, 0).Entries
 	created, err := cc.ticketOps().Create(cc.ctx, *x)
-	answer, ok := cc.outcome(inv, created.Result, err, notCreated)
+	response, ok := cc.outcome(inv, created.Result, err, notCreated)
 	if !ok {
-		answer.Unsent = inv.answer
-		if inv.fromForm && answer.Refused != nil && answer.Refused.Field == desk.FieldEmail {
-			answer.Text = refusal(notCreated, emailProblem(inv.email))
-			answer.Field = varAddress
+		response.Unsent = inv.answer
+		if inv.fromForm && response.Refused != nil && response.Refused.Field == desk.FieldEmail {
+			response.Text = refusal(notCreated, emailProblem(inv.email))
+			response.Field = varAddress
 		}
-		return answer
+		return response
 	}
 
-	number := answer.Reply.Ticket
+	number := response.Reply.Ticket
 	hint := cc.ticketAddressHint(number)
 	if inv.answer != "" && cc.mailStalledFor(number) {
 		hint = " " + wording.ReplyQueued(true) + hint
@@ -273,16 +275,16 @@ func createTicket(cc *commandContext, inv invocation) Answer {
 
 	switch {
 	case inv.chat == 0:
-		answer.Ticket = number
-		answer.Text = fmt.Sprintf("You have created ticket %d.%s", number, hint)
-	case answer.Reply.Value == desk.ResultPending:
-		answer.Text = fmt.Sprintf("The patron in chat %d is being asked for an email address. The ticket is created once they give it, even if you close the chat.", inv.chat)
+		response.Ticket = number
+		response.Text = fmt.Sprintf("You have created ticket %d.%s", number, hint)
+	case response.Reply.Value == desk.ResultPending:
+		response.Text = fmt.Sprintf("The patron in chat %d is being asked for an email address. The ticket is created once they give it, even if you close the chat.", inv.chat)
 		if chat, _ := cc.chat(inv.chat); chat != nil && (chat.Left() || (chat.Unreached() && len(chat.Attached) == 0)) {
-			answer.Text = fmt.Sprintf("No ticket yet: chat %d has no email address, and the patron has left. "+
+			response.Text = fmt.Sprintf("No ticket yet: chat %d has no email address, and the patron has left. "+
 				"It is created once you or they add one.", inv.chat)
 		}
-		answer = answer.withSteps(cc.typedEmailSteps(inv.chat)...)
-	case answer.Reply.Value == desk.ResultExists:
+		response = response.withSteps(cc.typedEmailSteps(inv.chat)...)
+	case response.Reply.Value == desk.ResultExists:
 		changes := ""
 		if trainee {
 			hint = " Your colleagues will answer it."
@@ -293,10 +295,10 @@ func createTicket(cc *commandContext, inv invocation) Answer {
 			changes = cc.finishRepeat(x, earlier) + cc.reassignRepeat(earlier.ticket, inv.assignTo)
 		}
 
-		answer.Text = fmt.Sprintf("Chat %d is ticket %d.%s%s", inv.chat, number, changes, hint)
+		response.Text = fmt.Sprintf("Chat %d is ticket %d.%s%s", inv.chat, number, changes, hint)
 		if x.Email != "" {
-			cc.waitApplied(answer.Reply)
-			answer = cc.withRedirectNotice(answer, inv.chat, x.Email, before)
+			cc.waitApplied(response.Reply)
+			response = cc.withRedirectNotice(response, inv.chat, x.Email, before)
 		}
 	default:
 		whose := ""
@@ -305,24 +307,24 @@ func createTicket(cc *commandContext, inv invocation) Answer {
 			whose = " for " + departmentName(d, d.ID)
 		}
 
-		answer.Text = fmt.Sprintf("Chat %d is now ticket %d%s.%s", inv.chat, number, whose, hint)
+		response.Text = fmt.Sprintf("Chat %d is now ticket %d%s.%s", inv.chat, number, whose, hint)
 		if ticket == nil {
-			answer.Text = fmt.Sprintf("Chat %d is now ticket %d. %s will answer it.", inv.chat, number, cc.hiddenTicketOwner(x))
+			response.Text = fmt.Sprintf("Chat %d is now ticket %d. %s will answer it.", inv.chat, number, cc.hiddenTicketOwner(x))
 		}
 	}
 
-	answer.Text += addressTypoNotice(x.Email)
+	response.Text += addressTypoNotice(x.Email)
 	if forColleague && !trainee {
-		answer.Text += " " + cc.newAssigneeNotice(created, colleague)
+		response.Text += " " + cc.newAssigneeNotice(created, colleague)
 		if created.Assigned {
-			answer = answer.withWarning(cc.absenceNotice(colleague, created.Ticket))
+			response = response.withWarning(cc.absenceNotice(colleague, created.Ticket))
 		}
 	}
-	if inv.answer != "" && len(answer.Next) == 0 {
-		cc.waitApplied(answer.Reply)
-		answer = cc.withUndoSend(answer, inv.chat)
+	if inv.answer != "" && len(response.Next) == 0 {
+		cc.waitApplied(response.Reply)
+		response = cc.withUndoSend(response, inv.chat)
 	}
-	return answer.withWarning(notMoved)
+	return response.withWarning(notMoved)
 }
 
 // mailStalledFor reports whether a ticket's emails stay queued for lack of a mail account.
@@ -386,7 +388,7 @@ func emailProblem(input string) string {
 // ticketAddressHint returns a sentence with the ticket's JID. It returns "" if the sender is
 // already there, has no access to tickets or doesn't use XMPP.
 func (cc *commandContext) ticketAddressHint(ticket uint64) string {
-	if ticket == cc.in.Place.Ticket || cc.opts.TicketAddress == nil || !cc.canOpenTicket(nil) {
+	if ticket == cc.in.Conversation.Ticket || cc.opts.TicketAddress == nil || !cc.canOpenTicket(nil) {
 		return ""
 	}
 	return fmt.Sprintf(" Open %s to answer it.", jidLink(cc.opts.TicketAddress(ticket)))
@@ -428,7 +430,7 @@ func emptyOrEmail(text string) bool {
 
 // showOrRenameTicket handles !ticket inside a ticket: it sets the subject, or shows the ticket
 // number if none is given.
-func showOrRenameTicket(cc *commandContext, inv invocation) Answer {
+func showOrRenameTicket(cc *commandContext, inv invocation) Response {
 	if subject := wording.OneLine(inv.args); subject != "" {
 		return cc.setTicketField(inv, "subject", subject)
 	}
@@ -442,7 +444,7 @@ func showOrRenameTicket(cc *commandContext, inv invocation) Answer {
 	return cc.answerf("This is ticket %d.", inv.ticket)
 }
 
-func (cc *commandContext) setTicketField(inv invocation, field, value string) Answer {
+func (cc *commandContext) setTicketField(inv invocation, field, value string) Response {
 	const failure = "Not set"
 	switch field {
 	case "subject":
@@ -463,23 +465,23 @@ func (cc *commandContext) setTicketField(inv invocation, field, value string) An
 }
 
 // claimTicket assigns a ticket to the sender. A bare number only opens it.
-func claimTicket(cc *commandContext, inv invocation) Answer {
+func claimTicket(cc *commandContext, inv invocation) Response {
 	if inv.bareNumber {
 		return cc.showTicket(inv)
 	}
-	answer := cc.editTicket(inv, ticketops.Assign(ticketops.Assignment{To: cc.me()}), "Not claimed")
-	answer.Open = inv.ticket
-	return answer.withText("Ticket %d is yours.%s", inv.ticket, cc.ticketAddressHint(inv.ticket))
+	response := cc.editTicket(inv, ticketops.Assign(ticketops.Assignment{To: cc.me()}), "Not claimed")
+	response.Open = inv.ticket
+	return response.withText("Ticket %d is yours.%s", inv.ticket, cc.ticketAddressHint(inv.ticket))
 }
 
-func releaseTicket(cc *commandContext, inv invocation) Answer {
+func releaseTicket(cc *commandContext, inv invocation) Response {
 	_, draft := cc.draft(inv.ticket)
-	answer := cc.editTicket(inv, ticketops.Assign(ticketops.Assignment{}), "Not released")
-	return answer.withText("Ticket %d is now unassigned.", inv.ticket).withDraftLeft(draft)
+	response := cc.editTicket(inv, ticketops.Assign(ticketops.Assignment{}), "Not released")
+	return response.withText("Ticket %d is now unassigned.", inv.ticket).withDraftLeft(draft)
 }
 
 // showTicket opens a ticket's conversation and marks it as read.
-func (cc *commandContext) showTicket(inv invocation) Answer {
+func (cc *commandContext) showTicket(inv invocation) Response {
 	ticket, err := cc.ticketOps().Get(cc.ctx, inv.ticket, nil)
 	if err != nil {
 		cc.err = cmp.Or(cc.err, desk.IgnoreHidden(err))
@@ -494,14 +496,14 @@ func (cc *commandContext) showTicket(inv invocation) Answer {
 		noun = "Forward "
 	}
 
-	answer := Answer{Ticket: ticket.Number, Open: ticket.Number}
+	response := Response{Ticket: ticket.Number, Open: ticket.Number}
 	if cc.opts.TicketAddress == nil {
-		return answer.withText("%s%s", noun, cc.snapshot().ticketLine(ticket))
+		return response.withText("%s%s", noun, cc.snapshot().ticketLine(ticket))
 	}
 
-	answer.Text = noun + cc.snapshot().shortTicketLine(ticket) // TicketIntro has the rest
-	if ticket.Number == cc.in.Place.Ticket {
-		return answer
+	response.Text = noun + cc.snapshot().shortTicketLine(ticket) // TicketIntro has the rest
+	if ticket.Number == cc.in.Conversation.Ticket {
+		return response
 	}
-	return answer.withLink("Answer it", jidLink(cc.opts.TicketAddress(ticket.Number)))
+	return response.withLink("Answer it", jidLink(cc.opts.TicketAddress(ticket.Number)))
 }

@@ -8,10 +8,10 @@ import (
 )
 
 // withStatusAfterReply adds a ticket's new status, and the step that chooses the opposite.
-func (cc *commandContext) withStatusAfterReply(answer Answer, number uint64) Answer {
+func (cc *commandContext) withStatusAfterReply(response Response, number uint64) Response {
 	ticket, _ := cc.ticket(number)
 	if ticket == nil || ticket.Parent != 0 {
-		return answer
+		return response
 	}
 
 	status := statusText(ticket.List())
@@ -19,15 +19,15 @@ func (cc *commandContext) withStatusAfterReply(answer Answer, number uint64) Ans
 		status += ", waiting for " + teams
 	}
 
-	answer.Text += " Status: " + status + "."
+	response.Text += " Status: " + status + "."
 	switch ticket.List() {
 	case desk.TicketPending, desk.TicketClosed:
-		answer.Next = append(answer.Next, cc.step("Keep the ticket open", "reopen", number))
+		response.Next = append(response.Next, cc.step("Keep the ticket open", "reopen", number))
 	case desk.TicketNew, desk.TicketOpen:
-		answer.Next = append(answer.Next, cc.step("Mark the ticket as answered", "set", number).withArgs("status=pending"))
+		response.Next = append(response.Next, cc.step("Mark the ticket as answered", "set", number).withArgs("status=pending"))
 	}
-	return answer
+	return response
 }
 
 // answerCheckSteps are the responses in a ticket that asks whether it was answered.
-var answerCheckSteps = []Step{{Label: "Keep it open", Command: "!reopen"}, {Label: "Close it, if it was answered", Command: "!close"}}
+var answerCheckSteps = []NextStep{{Label: "Keep it open", Command: "!reopen"}, {Label: "Close it, if it was answered", Command: "!close"}}

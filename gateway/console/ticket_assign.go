@@ -44,7 +44,7 @@ func (s *formView) awaySuffix(p *desk.Staff) string {
 	return colleague.AwaySuffix(s.r, p.Account, s.now, rota.DefaultZone(s.r))
 }
 
-func assignTicket(cc *commandContext, inv invocation) Answer {
+func assignTicket(cc *commandContext, inv invocation) Response {
 	if inv.items == nil && inv.args == "" {
 		return cc.refusef(notAssigned, "the name is missing.").withSteps(
 			cc.formStep("Assign it to a colleague or department", "assign", inv.ticket, "NAME"),
@@ -69,7 +69,7 @@ func assignTicket(cc *commandContext, inv invocation) Answer {
 	return cc.unknownAssignee(m)
 }
 
-func (cc *commandContext) unknownAssignee(m recipient) Answer {
+func (cc *commandContext) unknownAssignee(m recipient) Response {
 	return cc.refusef(notAssigned, "no colleague or department is called %s.", echoInput(m.word))
 }
 
@@ -82,7 +82,7 @@ func (cc *commandContext) resolveAssignee(s *snapshot, inv invocation) recipient
 }
 
 // assignTo assigns inv's ticket to a unique recipient. step is as for Commit.
-func (cc *commandContext) assignTo(s *snapshot, inv invocation, m recipient, step string) Answer {
+func (cc *commandContext) assignTo(s *snapshot, inv invocation, m recipient, step string) Response {
 	x := ticketops.Assignment{Why: wording.OneLine(m.rest)}
 	whose := ""
 	switch {
@@ -103,16 +103,16 @@ func (cc *commandContext) assignTo(s *snapshot, inv invocation, m recipient, ste
 	}
 
 	result, err := cc.ticketOps().ApplyStep(cc.ctx, step, inv.ticket, ticketops.Assign(x))
-	answer, ok := cc.outcome(inv, result.Reply, err, notAssigned)
+	response, ok := cc.outcome(inv, result.Reply, err, notAssigned)
 	if !ok {
-		return answer
+		return response
 	}
 
-	if chat, _ := cc.chat(cc.in.Place.Chat); chat != nil && x.To != cc.me() && cc.worksIn("transfer", chat) {
+	if chat, _ := cc.chat(cc.in.Conversation.Chat); chat != nil && x.To != cc.me() && cc.worksIn("transfer", chat) {
 		whose += ", but the chat is still yours"
-		answer = answer.withSteps(cc.transferStep(chat.Number, inv.args))
+		response = response.withSteps(cc.transferStep(chat.Number, inv.args))
 	}
-	return answer.withText("Ticket %d is now %s.", inv.ticket, whose).
+	return response.withText("Ticket %d is now %s.", inv.ticket, whose).
 		withWarning(cc.absenceNotice(x.To, inv.ticket)).withWarning(result.Warning).withDraftLeft(left)
 }
 
@@ -152,7 +152,7 @@ func cutNumbers(text string) (numbers []int, rest string) {
 
 // assignSeveral assigns tickets to the recipient in inv's arguments. It reports each on a line of its
 // own, and continues after a refusal.
-func (cc *commandContext) assignSeveral(inv invocation, numbers []int) Answer {
+func (cc *commandContext) assignSeveral(inv invocation, numbers []int) Response {
 	if why := cc.checkAllowed(inv); why != "" || cc.err != nil {
 		return cc.answerf("%s", why)
 	}
@@ -192,11 +192,11 @@ func (cc *commandContext) assignSeveral(inv invocation, numbers []int) Answer {
 	if !cc.proposed {
 		lines = slices.Insert(lines, 0, refusal(notAssigned, "none of these tickets."))
 	}
-	return Answer{Text: strings.Join(lines, "\n"), Command: inv.cmd.name}
+	return Response{Text: strings.Join(lines, "\n"), Command: inv.cmd.name}
 }
 
 // askForAssignee answers an !assign of several tickets whose name is missing, unknown or ambiguous.
-func (cc *commandContext) askForAssignee(s *snapshot, numbers []int, m recipient) Answer {
+func (cc *commandContext) askForAssignee(s *snapshot, numbers []int, m recipient) Response {
 	list := strings.Join(mapSlice(numbers, strconv.Itoa), " ")
 	usage := cc.exampleStep("Assign them", "assign", list+" NAME")
 	switch {

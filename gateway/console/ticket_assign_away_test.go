@@ -15,7 +15,7 @@ func TestAssignToAnAbsentColleague(t *testing.T) {
 		sr := runScript(t, "sally: status")
 		sr.s.mustDo(staff("ben"), &desk.SetOutOfOffice{OutOfOffice: desk.OutOfOffice{Until: sr.s.Now().Add(48 * time.Hour), Deputy: deputy}})
 
-		form, err := sr.c.Form(t.Context(), staff("sally"), Place{Ticket: 2}, "assign")
+		form, err := sr.c.Form(t.Context(), staff("sally"), Conversation{Ticket: 2}, "assign")
 		if err != nil {
 			t.Fatal(err)
 		}

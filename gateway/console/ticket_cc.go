@@ -12,7 +12,7 @@ import (
 const notChanged = "Not changed"
 
 // chooseRecipients lists a ticket's participants, or ticks and unticks them in the sender's draft.
-func chooseRecipients(cc *commandContext, inv invocation) Answer {
+func chooseRecipients(cc *commandContext, inv invocation) Response {
 	ticket, d := cc.draft(inv.ticket)
 	words := strings.Fields(strings.ReplaceAll(inv.args, ",", " "))
 	switch {
@@ -47,12 +47,12 @@ func chooseRecipients(cc *commandContext, inv invocation) Answer {
 		return cc.refusef(notChanged, "your draft needs at least one recipient.")
 	}
 
-	answer := inv.newAnswer(desk.Result{})
+	response := inv.newAnswer(desk.Result{})
 	if !d.Options.Chosen || !desk.SameAddresses(to, who.To) {
 		result, err := cc.ticketOps().AddressDraft(cc.ctx, d, to)
 		var ok bool
-		if answer, ok = cc.outcome(inv, result, err, notChanged); !ok {
-			return answer
+		if response, ok = cc.outcome(inv, result, err, notChanged); !ok {
+			return response
 		}
 		cc.waitApplied(result)
 	}
@@ -61,12 +61,12 @@ func chooseRecipients(cc *commandContext, inv invocation) Answer {
 	if ticket, d = cc.draft(inv.ticket); d == nil {
 		return cc.answerf("Your draft has just been sent or discarded elsewhere.")
 	}
-	answer = answer.withText("Your draft %s now goes to %s.", firstLine(d.Text(), 40), cc.confirmRecipients(ticket, d))
-	return cc.withRecipientWarnings(answer, inv.ticket).withSteps(cc.sendStep("Send it", inv.ticket))
+	response = response.withText("Your draft %s now goes to %s.", firstLine(d.Text(), 40), cc.confirmRecipients(ticket, d))
+	return cc.withRecipientWarnings(response, inv.ticket).withSteps(cc.sendStep("Send it", inv.ticket))
 }
 
 // refuseWithoutDraft answers a change of recipients that comes before the draft, or after !send.
-func (cc *commandContext) refuseWithoutDraft(ticket uint64) Answer {
+func (cc *commandContext) refuseWithoutDraft(ticket uint64) Response {
 	if pending, _ := cc.pendingReply(ticket); pending != nil {
 		return cc.refusef(notChanged, "your email is about to be sent. Unsend it first, then choose who gets it.").
 			withSteps(cc.step("Unsend it", "undo", ticket))
@@ -104,7 +104,7 @@ func applyTicks(recipients []string, people []desk.ReplyPerson, words []string) 
 	return to, ""
 }
 
-func (cc *commandContext) listParticipants(ticket *desk.Ticket) Answer {
+func (cc *commandContext) listParticipants(ticket *desk.Ticket) Response {
 	who := cc.replyRecipients(ticket)
 	text := "Your reply goes to " + cc.recipientsText(ticket, who.To) + "."
 	for _, p := range cc.participants(who) {

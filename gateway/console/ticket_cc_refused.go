@@ -42,7 +42,7 @@ func (cc *commandContext) takeRefusedCc(ticket *desk.Ticket) (newest refusedCc, 
 }
 
 // askAboutRefusedInput returns one question, in place of sending, about omitted text and a refused !cc.
-func (cc *commandContext) askAboutRefusedInput(inv invocation, ticket *desk.Ticket, d *desk.Draft) (a Answer, asked bool) {
+func (cc *commandContext) askAboutRefusedInput(inv invocation, ticket *desk.Ticket, d *desk.Draft) (a Response, asked bool) {
 	warning := cc.refusedCcWarning(ticket, d)
 	refused := warning != ""
 	if to := cc.draftRecipients(ticket); !refused && len(to) > 1 { // the omitted text may be a mistyped !cc
@@ -54,7 +54,7 @@ func (cc *commandContext) askAboutRefusedInput(inv invocation, ticket *desk.Tick
 
 	send := cc.step("Send it to "+addressList(cc.draftRecipients(ticket)), "send", inv.ticket)
 	send.Command += inv.typedArgs()
-	a = cc.refusef(notSent, "%s Here it is:\n%s", asClause(strings.TrimSpace(warning)), wording.Cut(d.Text(), maxShownDraftRunes))
+	a = cc.refusef(notSent, "%s Here it is:\n%s", asClause(strings.TrimSpace(warning)), wording.Truncate(d.Text(), maxShownDraftRunes))
 	return a.withSteps(send, cc.step("Choose recipients", "cc", inv.ticket)), true
 }
 

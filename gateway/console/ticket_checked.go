@@ -18,7 +18,7 @@ const flaggedID = "%d-%d"
 
 // markChecked clears a message's MayRepeat flag. It always asks which, because another may have arrived
 // since the sender read the ticket.
-func markChecked(cc *commandContext, inv invocation) Answer {
+func markChecked(cc *commandContext, inv invocation) Response {
 	var picked desk.EntryRef
 	if _, err := fmt.Sscanf(strings.Join(inv.items, " "), flaggedID, &picked.Ticket, &picked.Entry); err == nil {
 		result, err := cc.ticketOps().MarkChecked(cc.ctx, picked)

@@ -11,7 +11,7 @@ import (
 )
 
 func TestBotMarksMessageAsChecked(t *testing.T) {
-	for command, place := range map[string]Place{"!checked": {Ticket: 1}, "!checked 1": {}} {
+	for command, conversation := range map[string]Conversation{"!checked": {Ticket: 1}, "!checked 1": {}} {
 		s := desktest.NewCurrentStore()
 		if err := s.Library(); err != nil {
 			t.Fatal(err)
@@ -36,7 +36,7 @@ func TestBotMarksMessageAsChecked(t *testing.T) {
 			{"!1", "Marked as checked."},
 			{command, "no recent message"},
 		} {
-			got, err := c.Handle(t.Context(), Input{Actor: staff("ana"), Place: place, Body: step.body})
+			got, err := c.Handle(t.Context(), Input{Actor: staff("ana"), Conversation: conversation, Body: step.body})
 			if err != nil || !strings.Contains(got.Written(), step.want) {
 				t.Fatalf("%s: got %q, %v, want %q", step.body, got.Written(), err, step.want)
 			}

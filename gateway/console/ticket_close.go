@@ -13,14 +13,14 @@ import (
 )
 
 // closeTicket tags and closes a ticket. In a forward that was never sent, it discards the draft.
-func closeTicket(cc *commandContext, inv invocation, target *taggable) Answer {
+func closeTicket(cc *commandContext, inv invocation, target *taggable) Response {
 	if ticket, d := cc.draft(inv.ticket); ticket != nil && ticket.Parent != 0 {
 		return cc.closeForward(inv, ticket, d)
 	}
 
-	found, answer := cc.parseTagArgs(inv, target)
+	found, response := cc.parseTagArgs(inv, target)
 	if found == nil {
-		return answer
+		return response
 	}
 	if len(found.tags) > 0 {
 		result, err := cc.ticketOps().ApplyStep(cc.ctx, "tag", inv.ticket, ticketops.Tag(found.tags, nil))
@@ -32,9 +32,9 @@ func closeTicket(cc *commandContext, inv invocation, target *taggable) Answer {
 		"Ticket %d is closed. It reopens if the patron replies.", inv.ticket)
 }
 
-func reopenTicket(cc *commandContext, inv invocation) Answer {
-	answer := cc.editTicket(inv, ticketops.SetStatus(desk.TicketOpen, false, 0), "Not reopened")
-	return answer.withText("Ticket %d is open again.", inv.ticket)
+func reopenTicket(cc *commandContext, inv invocation) Response {
+	response := cc.editTicket(inv, ticketops.SetStatus(desk.TicketOpen, false, 0), "Not reopened")
+	return response.withText("Ticket %d is open again.", inv.ticket)
 }
 
 // setTicketState changes a ticket's status. Closing it, or setting it to pending, declares that
@@ -42,7 +42,7 @@ func reopenTicket(cc *commandContext, inv invocation) Answer {
 // and the command must be repeated.
 func (cc *commandContext) setTicketState(
 	inv invocation, state desk.TicketState, failure, format string, args ...any,
-) Answer {
+) Response {
 	unread, seen := cc.unreadQuestions(inv.ticket)
 	if len(unread) > 0 && (state == desk.TicketClosed || state == desk.TicketPending) {
 		cc.markTicketRead(inv.ticket, seen.Seq)
@@ -56,14 +56,14 @@ func (cc *commandContext) setTicketState(
 		return a.withSteps(again).withSteps(cc.wrongPersonSteps(inv.ticket)...)
 	}
 
-	answer := cc.editTicket(inv, ticketops.SetStatus(state, true, seen.Seq), failure).withText(format, args...)
+	response := cc.editTicket(inv, ticketops.SetStatus(state, true, seen.Seq), failure).withText(format, args...)
 	if state == desk.TicketClosed || state == desk.TicketPending {
-		answer = cc.withUnsentDraft(answer, inv.ticket)
+		response = cc.withUnsentDraft(response, inv.ticket)
 	}
 	if state == desk.TicketClosed && !cc.atBot() {
-		answer.BotWarning = cc.closedDraftWarning(inv.ticket)
+		response.BotWarning = cc.closedDraftWarning(inv.ticket)
 	}
-	return answer.withSteps(cc.wrongPersonSteps(inv.ticket)...)
+	return response.withSteps(cc.wrongPersonSteps(inv.ticket)...)
 }
 
 const unsentDraftNotice = " You have an unsent draft."
@@ -84,7 +84,7 @@ func (cc *commandContext) closedDraftWarning(number uint64) string {
 		return ""
 	}
 
-	reopen := Step{Label: "Reopen the ticket", Command: syntaxAt(Place{}, "reopen", number)}
+	reopen := NextStep{Label: "Reopen the ticket", Command: syntaxAt(Conversation{}, "reopen", number)}
 	return fmt.Sprintf("Ticket %d is closed.%s\n%s", number, unsent, reopen)
 }
 
@@ -101,7 +101,7 @@ func (cc *commandContext) forwardDraftsText(ticket *desk.Ticket) (text string) {
 
 // withUnsentDraft tells the sender about their drafts in a ticket that they have just set aside, and in
 // its forwards.
-func (cc *commandContext) withUnsentDraft(a Answer, number uint64) Answer {
+func (cc *commandContext) withUnsentDraft(a Response, number uint64) Response {
 	ticket, d := cc.draft(number)
 	if ticket == nil {
 		return a

@@ -13,12 +13,12 @@ import (
 
 // correctDraft replaces the draft line that has one of ids with the input, which must pass the same
 // checks as a new line.
-func (cc *commandContext) correctDraft(ids []string) Answer {
+func (cc *commandContext) correctDraft(ids []string) Response {
 	if a, handled := cc.correctKeptOut(ids); handled {
 		return a
 	}
 
-	ticket := cc.in.Place.Ticket
+	ticket := cc.in.Conversation.Ticket
 	p := cc.parseInput()
 	if writesDraft(p) {
 		p = draftText(p.args)
@@ -52,7 +52,7 @@ func (cc *commandContext) correctDraft(ids []string) Answer {
 }
 
 // correctKeptOut handles the input as a new message if the original was kept out of a draft.
-func (cc *commandContext) correctKeptOut(ids []string) (a Answer, handled bool) {
+func (cc *commandContext) correctKeptOut(ids []string) (a Response, handled bool) {
 	id := cc.withdrawKeptOut(ids)
 	if id == "" {
 		return a, false
@@ -85,7 +85,7 @@ func (c *Console) WritesDraft(body string) bool {
 
 // correctDraftCommand handles a corrected !reply or !mail in a chat or at the bot. Running it again would
 // leave both texts in the draft.
-func (cc *commandContext) correctDraftCommand(p parsedInput, o originalMessage, ids []string) (a Answer, handled bool) {
+func (cc *commandContext) correctDraftCommand(p parsedInput, o originalMessage, ids []string) (a Response, handled bool) {
 	if !writesDraft(p) || o.held || o.line != nil {
 		return a, false
 	}
@@ -113,7 +113,7 @@ func (cc *commandContext) correctDraftCommand(p parsedInput, o originalMessage, 
 }
 
 // correctDraftLine replaces a line that draftLine has found with p.
-func (cc *commandContext) correctDraftLine(ticket uint64, id string, line int, p parsedInput) Answer {
+func (cc *commandContext) correctDraftLine(ticket uint64, id string, line int, p parsedInput) Response {
 	_ = cc.recordReplacement(originalMessage{id: id}) // only needed for further corrections
 	if isQuoteOnly(p) {
 		p.kind = kindText
@@ -151,12 +151,12 @@ func (cc *commandContext) howToReplace(ticket uint64, line int) string {
 }
 
 // retractDraft removes the line and files that the message with one of these ids added to the draft.
-func (cc *commandContext) retractDraft(ids []string) Answer {
+func (cc *commandContext) retractDraft(ids []string) Response {
 	if cc.withdrawKeptOut(ids) != "" {
 		return cc.answerf("Discarded. It was not part of your draft.")
 	}
 
-	ticket := cc.in.Place.Ticket
+	ticket := cc.in.Conversation.Ticket
 	removed := cc.retractFiles(ids)
 	id, line := cc.draftLine(ticket, ids)
 	switch {
@@ -182,19 +182,19 @@ func (cc *commandContext) draftLine(ticket uint64, ids []string) (id string, lin
 	return ids[i], d.LineOf(ids[i]) + 1
 }
 
-func (cc *commandContext) changeDraft(ticket uint64, id, text string) Answer {
+func (cc *commandContext) changeDraft(ticket uint64, id, text string) Response {
 	result, err := cc.ticketOps().ChangeDraftLine(cc.ctx, ticket, id, text)
 	if refused := asRefusal(err); refused != nil {
 		cc.err = refused
 		cc.failed = attempt{ticket: ticket, failure: notChanged}
 	}
-	return Answer{Ticket: ticket, Reply: result}
+	return Response{Ticket: ticket, Reply: result}
 }
 
 // notInDraft answers a correction or retraction of a message that isn't in the draft, because it
 // was already sent, was edited in the web UI, or was never part of it. The desk keeps no message IDs
 // for any of these, so the answer covers each case that is possible in the ticket.
-func (cc *commandContext) notInDraft(number uint64, marker string) Answer {
+func (cc *commandContext) notInDraft(number uint64, marker string) Response {
 	a := cc.rejectEdit(desk.NotFound, refusal(marker, "that message isn't in your draft."), "")
 	ticket, d := cc.draft(number)
 	held, _ := cc.pendingReply(number)
@@ -222,7 +222,7 @@ func hasUnlinkedParts(d *desk.Draft) bool {
 
 // withRemainingNote says that a refused edit has not removed a note, if the sender has a recent one in the
 // ticket.
-func (cc *commandContext) withRemainingNote(a Answer, number uint64) Answer {
+func (cc *commandContext) withRemainingNote(a Response, number uint64) Response {
 	ticket, _ := cc.ticket(number)
 	hasNote := ticket != nil && get(cc, func(r desk.Reader) bool {
 		return slices.ContainsFunc(r.Thread(ticket, desk.PageRequest{Limit: redactEntries}).Rows, func(e *desk.TicketEntry) bool {
@@ -235,7 +235,7 @@ func (cc *commandContext) withRemainingNote(a Answer, number uint64) Answer {
 
 	a.Text += " If it was a note, it is still in the ticket."
 	redact := cc.step("Remove a note", "redact", number)
-	if slices.ContainsFunc(a.Next, func(s Step) bool { return s.Command == redact.Command }) {
+	if slices.ContainsFunc(a.Next, func(s NextStep) bool { return s.Command == redact.Command }) {
 		return a
 	}
 	return a.withSteps(redact)

@@ -13,13 +13,13 @@ func isUndoDraft(inv invocation) bool {
 	return inv.cmd.name == "undo" && normalizeWord(inv.args) == "draft"
 }
 
-func (cc *commandContext) discardStep(label string, ticket uint64) Step {
+func (cc *commandContext) discardStep(label string, ticket uint64) NextStep {
 	return cc.step(label, "undo", ticket).withArgs("draft")
 }
 
 // discardDraft discards the sender's draft in a ticket, a forward or a chat's ticket. The answer echoes
 // all of its text, because there is no other copy.
-func (cc *commandContext) discardDraft(inv invocation) Answer {
+func (cc *commandContext) discardDraft(inv invocation) Response {
 	const failure = "Not discarded"
 	inv.cmd = cc.grammar.byName["reply"] // finds the draft in the same way
 	if why := cc.resolveNumber(&inv); why != "" {

@@ -16,7 +16,7 @@ import (
 var draftFields = staticFields(Field{Var: varText, Label: "Text", Type: TextMulti})
 
 // addToDraft adds what was typed in a ticket to the sender's draft.
-func (cc *commandContext) addToDraft(ticket uint64, text string) Answer {
+func (cc *commandContext) addToDraft(ticket uint64, text string) Response {
 	if tooLong := tooLongReason(text); tooLong != "" {
 		cc.countOmitted(ticket, 1)
 		return cc.refusef(notAdded, "%s. Please split it.", tooLong)
@@ -25,19 +25,19 @@ func (cc *commandContext) addToDraft(ticket uint64, text string) Answer {
 	inv := invocation{cmd: cc.grammar.byName["reply"], ticket: ticket}
 	record, before := cc.draft(ticket)
 	result, attached, err := cc.appendToDraft("", ticket, text)
-	answer, ok := cc.outcome(inv, result, err, notAdded)
-	answer.Command = ""
+	response, ok := cc.outcome(inv, result, err, notAdded)
+	response.Command = ""
 	if !ok {
-		if answer.Refused != nil && !isKeyConflict(answer.Refused) {
+		if response.Refused != nil && !isKeyConflict(response.Refused) {
 			cc.countOmitted(ticket, 1)
 		}
-		return answer
+		return response
 	}
 
 	cc.omitUnknownWords(ticket, before)
-	answer.Ticket = result.Ticket
+	response.Ticket = result.Ticket
 	if attached {
-		return cc.attachedAnswer(answer)
+		return cc.attachedAnswer(response)
 	}
 
 	length := ""
@@ -45,16 +45,16 @@ func (cc *commandContext) addToDraft(ticket uint64, text string) Answer {
 		length = ", " + wording.Count(int(result.MessageNumber), "line")
 	}
 
-	answer = cc.withNewRecipients(answer.withText("Draft"), ticket, before, length)
+	response = cc.withNewRecipients(response.withText("Draft"), ticket, before, length)
 	if result.MessageNumber == 1 {
-		answer.Text += signatureNotice(record)
+		response.Text += signatureNotice(record)
 	}
 
-	answer.Text += cc.placeholderNotice(ticket, text)
+	response.Text += cc.placeholderNotice(ticket, text)
 	if record != nil && (before == nil || !desk.SameAddresses(before.To, cc.draftRecipients(record))) {
-		answer.Text += cc.untickedNotice(record)
+		response.Text += cc.untickedNotice(record)
 	}
-	return cc.withRecipientWarnings(answer, ticket).withSteps(cc.sendStep("Send it", ticket))
+	return cc.withRecipientWarnings(response, ticket).withSteps(cc.sendStep("Send it", ticket))
 }
 
 // signatureNotice keeps staff from signing an email themselves. It returns "" for SMS.
@@ -67,7 +67,7 @@ func signatureNotice(ticket *desk.Ticket) string {
 
 // withNewRecipients ends a's sentence about a draft with its recipients and then suffix. It omits the
 // recipients if they are the same as in before and include all patrons of a merged ticket.
-func (cc *commandContext) withNewRecipients(a Answer, number uint64, before *desk.Draft, suffix string) Answer {
+func (cc *commandContext) withNewRecipients(a Response, number uint64, before *desk.Draft, suffix string) Response {
 	ticket, d := cc.draft(number)
 	if d == nil || (before != nil && desk.SameAddresses(before.To, d.To) && !cc.omitsMergedPatron(ticket)) {
 		a.Text += suffix + "."
@@ -79,7 +79,7 @@ func (cc *commandContext) withNewRecipients(a Answer, number uint64, before *des
 }
 
 // withAddressWarnings adds a ticket's addressWarnings, and the steps for the addresses that they suggest.
-func (cc *commandContext) withAddressWarnings(a Answer, ticket *desk.Ticket) Answer {
+func (cc *commandContext) withAddressWarnings(a Response, ticket *desk.Ticket) Response {
 	text, suggested := addressWarnings(ticket)
 	a.Text += text
 	for _, address := range suggested {
@@ -89,7 +89,7 @@ func (cc *commandContext) withAddressWarnings(a Answer, ticket *desk.Ticket) Ans
 }
 
 // draftReply appends text to the sender's draft or, without text, shows the draft.
-func draftReply(cc *commandContext, inv invocation) Answer {
+func draftReply(cc *commandContext, inv invocation) Response {
 	if text := strings.TrimRightFunc(inv.args, isInvisible); text != "" {
 		return cc.addToDraft(inv.ticket, text)
 	}
@@ -111,8 +111,8 @@ func draftReply(cc *commandContext, inv invocation) Answer {
 		undo.Label = "Unsend your previous " + wording.MessageNoun(ticket)
 	}
 
-	answer := cc.answerf("Your draft to %s:\n%s", cc.confirmRecipients(ticket, d), wording.Cut(d.Text(), maxShownDraftRunes))
-	return cc.withRecipientWarnings(answer, inv.ticket).withSteps(cc.sendStep("Send it", inv.ticket), undo)
+	response := cc.answerf("Your draft to %s:\n%s", cc.confirmRecipients(ticket, d), wording.Truncate(d.Text(), maxShownDraftRunes))
+	return cc.withRecipientWarnings(response, inv.ticket).withSteps(cc.sendStep("Send it", inv.ticket), undo)
 }
 
 // confirmRecipients formats the draft's current recipients, followed by what else was chosen for it in
@@ -162,7 +162,7 @@ func (cc *commandContext) draft(number uint64) (ticket *desk.Ticket, d *desk.Dra
 }
 
 // sendDraft queues the sender's draft as an email, and confirms its recipients and first line.
-func sendDraft(cc *commandContext, inv invocation) Answer {
+func sendDraft(cc *commandContext, inv invocation) Response {
 	options, ok := parseSendOptions(inv.args)
 	if !ok {
 		return cc.refusef(notSent, "please type %s with nothing after it.", cc.syntax("send", inv.ticket))
@@ -182,11 +182,11 @@ func sendDraft(cc *commandContext, inv invocation) Answer {
 		if len(options.to) == 0 {
 			options.to = cc.offeredRecipient(ticket, d)
 		}
-		if answer, ok := cc.checkChosenRecipients(inv, ticket, d, options.to); !ok {
-			return answer
+		if response, ok := cc.checkChosenRecipients(inv, ticket, d, options.to); !ok {
+			return response
 		}
-		if answer, ok := cc.checkSendOptions(inv, ticket, options); !ok {
-			return answer
+		if response, ok := cc.checkSendOptions(inv, ticket, options); !ok {
+			return response
 		}
 		if question, asked := cc.askBeforeSending(inv, ticket, d, options.to); asked {
 			return question
@@ -208,20 +208,20 @@ func sendDraft(cc *commandContext, inv invocation) Answer {
 			inline(ticket.Email, 254)).withSteps(cc.step("Send your reply to the patron afterwards", "send", inv.ticket))
 	}
 
-	answer, ok := cc.outcome(inv, result, err, notSent)
-	switch e := answer.Refused; {
+	response, ok := cc.outcome(inv, result, err, notSent)
+	switch e := response.Refused; {
 	case ok:
 	case e != nil && e.Code == desk.NewerMessage:
-		return cc.showNewer(inv, answer)
+		return cc.showNewer(inv, response)
 	case e != nil && e.Code == desk.Conflict && e.Field == desk.FieldRecipients && d != nil:
-		answer.Text = refusal(notSent, fmt.Sprintf("please check the recipients. Your draft to %s:\n%s",
-			cc.confirmRecipients(ticket, d), wording.Cut(d.Text(), maxShownDraftRunes)))
-		answer.Next = nil
+		response.Text = refusal(notSent, fmt.Sprintf("please check the recipients. Your draft to %s:\n%s",
+			cc.confirmRecipients(ticket, d), wording.Truncate(d.Text(), maxShownDraftRunes)))
+		response.Next = nil
 
 		send := cc.step("Send it to "+addressList(to), "send", inv.ticket)
-		return cc.withRecipientWarnings(answer, inv.ticket).withSteps(send)
+		return cc.withRecipientWarnings(response, inv.ticket).withSteps(send)
 	default:
-		return answer
+		return response
 	}
 
 	what := "your " + wording.MessageNoun(ticket)
@@ -236,14 +236,14 @@ func sendDraft(cc *commandContext, inv invocation) Answer {
 	delay := ""
 	if hold := get(cc, func(r desk.Reader) time.Duration { return r.Timeout(desk.TimeoutMailHold) }); hold > 0 {
 		delay = " in " + wording.Duration(hold)
-		answer = answer.withSteps(cc.step("Unsend it", "undo", inv.ticket))
+		response = response.withSteps(cc.step("Unsend it", "undo", inv.ticket))
 	}
 
-	answer.Text = "Sending " + what + delay + files + "."
+	response.Text = "Sending " + what + delay + files + "."
 	if cc.mailStalledFor(ticket.Number) && !ticket.BySMS() {
-		answer.Text = "Your email is " + wording.QueuedWithoutAccount + ": " + what + files + "."
+		response.Text = "Your email is " + wording.QueuedWithoutAccount + ": " + what + files + "."
 	}
-	return cc.withStatusAfterReply(answer, inv.ticket)
+	return cc.withStatusAfterReply(response, inv.ticket)
 }
 
 // attachmentsText returns a clause, with a leading comma, that counts the files that a draft's email will
@@ -327,7 +327,7 @@ func (cc *commandContext) recentReplies(ticket *desk.Ticket) (replies []*desk.Ti
 }
 
 // undoMail unsends the sender's pending reply, or else removes the last line of the draft.
-func undoMail(cc *commandContext, inv invocation) Answer {
+func undoMail(cc *commandContext, inv invocation) Response {
 	held, justSent := cc.pendingReply(inv.ticket) // the email may have been sent while the user was typing
 	ticket, d := cc.draft(inv.ticket)
 	noun := wording.MessageNoun(ticket)
@@ -353,44 +353,44 @@ func undoMail(cc *commandContext, inv invocation) Answer {
 }
 
 // unsend cancels a pending reply, which the answer calls noun.
-func (cc *commandContext) unsend(inv invocation, held *desk.TicketEntry, noun string) Answer {
+func (cc *commandContext) unsend(inv invocation, held *desk.TicketEntry, noun string) Response {
 	result, err := cc.ticketOps().Unsend(cc.ctx, held.Ticket, held.N)
-	answer := cc.outcomeOrFail(inv, result, err, "Not undone")
+	response := cc.outcomeOrFail(inv, result, err, "Not undone")
 	if result.Value == desk.UndoneForward {
-		return answer.withText("Your forward was cancelled. It is a draft again on the staff page of ticket %d.", result.Ticket)
+		return response.withText("Your forward was cancelled. It is a draft again on the staff page of ticket %d.", result.Ticket)
 	}
 	if result.Value == desk.UndoneContact || result.Value == desk.UndoneRedirect {
-		answer = answer.withText("Your email was cancelled.%s", wording.UndoneDetail(result))
+		response = response.withText("Your email was cancelled.%s", wording.UndoneDetail(result))
 		if result.Chat != 0 {
-			answer.Text += cc.editedFollowUp(result, held)
-			answer = answer.withSteps(cc.step("Look up the patron", "lookup", result.Chat))
+			response.Text += cc.editedFollowUp(result, held)
+			response = response.withSteps(cc.step("Look up the patron", "lookup", result.Chat))
 		}
-		return answer
+		return response
 	}
-	return answer.withText("Your %s was cancelled. It is back in your draft.%s", noun, wording.UndoneDetail(result)).
+	return response.withText("Your %s was cancelled. It is back in your draft.%s", noun, wording.UndoneDetail(result)).
 		withSteps(cc.step("See it", "reply", inv.ticket))
 }
 
 // undoDraft removes the draft's last line or file. The answer echoes it so that nothing is lost, since that
 // line may be a whole unsent email.
-func (cc *commandContext) undoDraft(inv invocation) Answer {
+func (cc *commandContext) undoDraft(inv invocation) Response {
 	_, d := cc.draft(inv.ticket)
-	if answer, handled := cc.undoFile(inv, d); handled {
-		return answer
+	if response, handled := cc.undoFile(inv, d); handled {
+		return response
 	}
 
 	result, err := cc.ticketOps().RemoveDraftLine(cc.ctx, inv.ticket)
-	answer := cc.outcomeOrFail(inv, result, err, "Not undone")
-	answer.Text = fmt.Sprintf("Last line removed. Your draft now has %s.",
-		wording.Count(int(answer.Reply.MessageNumber), "line"))
+	response := cc.outcomeOrFail(inv, result, err, "Not undone")
+	response.Text = fmt.Sprintf("Last line removed. Your draft now has %s.",
+		wording.Count(int(response.Reply.MessageNumber), "line"))
 	if d != nil && len(d.Lines) > 0 {
-		answer.Text += ` It was: "` + d.Lines[len(d.Lines)-1] + `"`
+		response.Text += ` It was: "` + d.Lines[len(d.Lines)-1] + `"`
 	}
-	return answer
+	return response
 }
 
 // continueByMail creates a ticket from a chat and starts a draft with the typed or held text.
-func continueByMail(cc *commandContext, inv invocation) Answer {
+func continueByMail(cc *commandContext, inv invocation) Response {
 	text := strings.TrimRightFunc(inv.args, isInvisible)
 	if text == "" {
 		if held := cc.heldText(inv.chat); held != nil {
@@ -398,29 +398,29 @@ func continueByMail(cc *commandContext, inv invocation) Answer {
 		}
 	}
 
-	answer := createTicket(cc, invocation{cmd: inv.cmd, chat: inv.chat})
-	ticket := answer.Reply.Ticket
+	response := createTicket(cc, invocation{cmd: inv.cmd, chat: inv.chat})
+	ticket := response.Reply.Ticket
 	switch {
 	case text == "" || cc.err != nil:
-		return answer
-	case answer.Reply.Value == desk.ResultPending:
-		answer.Unsent = wording.Cut(text, 500)
-		return answer
-	case answer.Refused != nil || ticket == 0:
-		return answer
+		return response
+	case response.Reply.Value == desk.ResultPending:
+		response.Unsent = wording.Truncate(text, 500)
+		return response
+	case response.Refused != nil || ticket == 0:
+		return response
 	}
 
-	cc.waitApplied(answer.Reply)
+	cc.waitApplied(response.Reply)
 	_, before := cc.draft(ticket)
 	_, _, err := cc.appendToDraft("draft", ticket, text)
 	if refused := asRefusal(err); refused != nil {
 		return cc.explainRefusal(refused, attempt{ticket: ticket, command: inv.cmd.name, failure: notAdded})
 	}
 
-	answer.Text += " Your text is a draft"
-	answer = cc.withNewRecipients(answer, ticket, before, "")
-	answer.Text += cc.placeholderNotice(ticket, text)
-	return cc.withRecipientWarnings(answer, ticket).withSteps(cc.sendStep("Send it", ticket))
+	response.Text += " Your text is a draft"
+	response = cc.withNewRecipients(response, ticket, before, "")
+	response.Text += cc.placeholderNotice(ticket, text)
+	return cc.withRecipientWarnings(response, ticket).withSteps(cc.sendStep("Send it", ticket))
 }
 
 // unsentDraftsText returns a space and a sentence that names the tickets with the sender's drafts, or "".
@@ -442,7 +442,7 @@ func (cc *commandContext) unsentDraftsText() string {
 }
 
 // withDraftLeft warns the sender about their draft, if any, in a ticket that they have given away.
-func (a Answer) withDraftLeft(d *desk.Draft) Answer {
+func (a Response) withDraftLeft(d *desk.Draft) Response {
 	if d == nil {
 		return a
 	}

@@ -34,7 +34,7 @@ func (cc *commandContext) omitsMergedPatron(ticket *desk.Ticket) bool {
 // checkChosenRecipients returns the reason why a draft cannot be sent with the addresses typed after !send,
 // or without any, if there is one.
 // It removes stray full stops from the addresses in to.
-func (cc *commandContext) checkChosenRecipients(inv invocation, ticket *desk.Ticket, d *desk.Draft, to []string) (answer Answer, ok bool) {
+func (cc *commandContext) checkChosenRecipients(inv invocation, ticket *desk.Ticket, d *desk.Draft, to []string) (response Response, ok bool) {
 	needed := cc.needsRecipients(ticket, d)
 	switch {
 	case !needed && len(to) > 0:
@@ -56,11 +56,11 @@ func (cc *commandContext) checkChosenRecipients(inv invocation, ticket *desk.Tic
 			return cc.refusef(notSent, "%s is not on this ticket.", inline(address, 254)), false
 		}
 	}
-	return Answer{}, true
+	return Response{}, true
 }
 
 // askForRecipients shows a draft that has no recipients, and offers each of the ticket's patrons.
-func (cc *commandContext) askForRecipients(inv invocation, ticket *desk.Ticket, d *desk.Draft) Answer {
+func (cc *commandContext) askForRecipients(inv invocation, ticket *desk.Ticket, d *desk.Draft) Response {
 	why := "Your draft has no recipients."
 	if len(d.WrittenFor) > 0 {
 		why = wording.DraftWrittenFor(d)
@@ -82,7 +82,7 @@ func (cc *commandContext) askForRecipients(inv invocation, ticket *desk.Ticket, 
 	choices := cc.recipientChoices(ticket)
 	cc.sendOffers.Add(sendOfferKey{cc.me(), cc.in.Actor.Session, ticket.Number}, sendOffer{d.Version, slices.Concat(choices...), cc.in.Key})
 
-	steps := mapSlice(choices, func(to []string) Step {
+	steps := mapSlice(choices, func(to []string) NextStep {
 		args := strings.Join(to, " ")
 		if options.noQuote {
 			args += " noquote"

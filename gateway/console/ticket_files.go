@@ -67,7 +67,7 @@ func (cc *commandContext) describeUpload(id string) string {
 }
 
 // attachedAnswer lists the recipients and files of the draft in a.Ticket, so that !send need not.
-func (cc *commandContext) attachedAnswer(a Answer) Answer {
+func (cc *commandContext) attachedAnswer(a Response) Response {
 	cc.waitApplied(a.Reply)
 	ticket, d := cc.draft(a.Ticket)
 	if d == nil {
@@ -127,7 +127,7 @@ func (cc *commandContext) removalList(inv invocation, d *desk.Draft) *numberedLi
 
 // undoFile handles !undo unless it is meant for the last line of the draft, which may be nil. It asks
 // if the order of text and files is unknown, as in a reply that was unsent.
-func (cc *commandContext) undoFile(inv invocation, d *desk.Draft) (a Answer, handled bool) {
+func (cc *commandContext) undoFile(inv invocation, d *desk.Draft) (a Response, handled bool) {
 	switch {
 	case d == nil || slices.Contains(inv.items, lastMessageItem):
 	case len(inv.items) > 0:
@@ -137,11 +137,11 @@ func (cc *commandContext) undoFile(inv invocation, d *desk.Draft) (a Answer, han
 	case len(d.Lines) <= 1 && len(d.CurrentUploads()) < len(d.Options.Files):
 		return cc.withList(cc.removalList(inv, d), cc.answerf("Choose what to remove:")), true
 	}
-	return Answer{}, false
+	return Response{}, false
 }
 
 // detachFile takes a file out of the sender's draft. step is as for Commit.
-func (cc *commandContext) detachFile(inv invocation, step, id string) Answer {
+func (cc *commandContext) detachFile(inv invocation, step, id string) Response {
 	name := cc.describeUpload(id)
 	result, err := cc.ticketOps().DetachFromDraft(cc.ctx, step, inv.ticket, id)
 	return cc.outcomeOrFail(inv, result, err, "Not removed").withText("Removed %s from your draft.", name)
@@ -166,7 +166,7 @@ func (cc *commandContext) draftFiles(ticket uint64, ids []string) (files []strin
 // retractFiles detaches the files that the message with one of ids added. It returns a sentence and a
 // space for each.
 func (cc *commandContext) retractFiles(ids []string) (text string) {
-	inv := invocation{cmd: cc.grammar.byName["undo"], ticket: cc.in.Place.Ticket}
+	inv := invocation{cmd: cc.grammar.byName["undo"], ticket: cc.in.Conversation.Ticket}
 	for _, id := range cc.draftFiles(inv.ticket, ids) {
 		text += cc.detachFile(inv, "detach "+id, id).Text + " "
 	}
@@ -174,7 +174,7 @@ func (cc *commandContext) retractFiles(ids []string) (text string) {
 }
 
 // withRemainingFiles answers the correction of a message that added files to the draft. They stay attached.
-func (cc *commandContext) withRemainingFiles(a Answer, ticket uint64, files []string) Answer {
+func (cc *commandContext) withRemainingFiles(a Response, ticket uint64, files []string) Response {
 	_, d := cc.draft(ticket)
 	if d == nil || len(files) == 0 {
 		return a

@@ -61,7 +61,7 @@ func readForwardForm(inv *invocation, v formValues) string {
 }
 
 // forwardTicket starts a forward as a draft, and opens its conversation, which shows what it includes.
-func forwardTicket(cc *commandContext, inv invocation) Answer {
+func forwardTicket(cc *commandContext, inv invocation) Response {
 	ticket, _ := cc.ticket(inv.ticket)
 	if ticket == nil {
 		return cc.notFound(inv)
@@ -97,35 +97,35 @@ func forwardTicket(cc *commandContext, inv invocation) Answer {
 			withSteps(cc.formStep("Transfer the ticket instead", "assign", inv.ticket, "DEPARTMENT"))
 	}
 
-	answer, ok := cc.outcome(inv, result, err, "Not forwarded")
+	response, ok := cc.outcome(inv, result, err, "Not forwarded")
 	if !ok {
-		return answer
+		return response
 	}
 
-	answer.Open = result.Ticket
+	response.Open = result.Ticket
 	here := "here"
 	if cc.atBot() {
 		here = fmt.Sprint("in ticket ", ticket.Number)
 	}
 
-	answer.Text = fmt.Sprintf("Forward %d to %s drafted. What you type %s is still for the patron.", result.Ticket, formatRecipients(to), here)
+	response.Text = fmt.Sprintf("Forward %d to %s drafted. What you type %s is still for the patron.", result.Ticket, formatRecipients(to), here)
 	if len(files) > 0 {
 		if _, err := cc.ticketOps().AttachToDraft(cc.ctx, "files", result.Ticket, "", "", files); asRefusal(err) != nil {
-			answer.Text += " Your files were not attached. " + wording.RefusalSentence(asRefusal(err))
+			response.Text += " Your files were not attached. " + wording.RefusalSentence(asRefusal(err))
 		}
 	}
 
 	switch {
 	case cc.opts.TicketAddress == nil: // no conversation opens
-		answer.Text += includedItemsText(options, x.Include)
+		response.Text += includedItemsText(options, x.Include)
 		if x.Text == "" {
-			return answer.withSteps(cc.sendOrWriteStep(result.Ticket))
+			return response.withSteps(cc.sendOrWriteStep(result.Ticket))
 		}
-		return answer.withSteps(cc.sendStep("Send it", result.Ticket))
+		return response.withSteps(cc.sendStep("Send it", result.Ticket))
 	case x.Text == "":
-		return answer.withLink("Write and send it", jidLink(cc.opts.TicketAddress(result.Ticket)))
+		return response.withLink("Write and send it", jidLink(cc.opts.TicketAddress(result.Ticket)))
 	}
-	return answer.withLink("Read and send it", jidLink(cc.opts.TicketAddress(result.Ticket)))
+	return response.withLink("Read and send it", jidLink(cc.opts.TicketAddress(result.Ticket)))
 }
 
 func forwardOptionLabel(option ticketops.ForwardOption) string {
@@ -167,7 +167,7 @@ func forwardCopyText(e *desk.TicketEntry, text string) string {
 	if text == "" {
 		return "It includes no messages from the patron's ticket."
 	}
-	return "It includes:\n" + Unmarked(strings.TrimSpace(text))
+	return "It includes:\n" + StripDeskPrefix(strings.TrimSpace(text))
 }
 
 // ticketOrForward returns "ticket 57" or "forward 58".
@@ -210,7 +210,7 @@ func (cc *commandContext) hasSendOptions(number uint64, args string) bool {
 }
 
 // checkSendOptions returns the reason why a draft cannot be sent with these options, if there is one.
-func (cc *commandContext) checkSendOptions(inv invocation, ticket *desk.Ticket, options sendOptions) (answer Answer, ok bool) {
+func (cc *commandContext) checkSendOptions(inv invocation, ticket *desk.Ticket, options sendOptions) (response Response, ok bool) {
 	who := cc.replyRecipients(ticket)
 	side := who.ThirdPartyMessage
 	switch {
@@ -221,12 +221,12 @@ func (cc *commandContext) checkSendOptions(inv invocation, ticket *desk.Ticket, 
 		return cc.refusef(notSent, "the latest message is from %s, but your draft goes to %s. To answer that message, use the staff pages.",
 			inline(side.Email, 254), cc.recipientsText(ticket, cc.draftRecipients(ticket))).withSteps(confirm), false
 	}
-	return Answer{}, true
+	return Response{}, true
 }
 
 // refuseForwardContact explains how to correct a forward's recipient. The desk's own refusal refers to the
 // patron's ticket, where the same command would redirect the patron's replies.
-func (cc *commandContext) refuseForwardContact(forward *desk.Ticket, address string) Answer {
+func (cc *commandContext) refuseForwardContact(forward *desk.Ticket, address string) Response {
 	a := cc.refusef(notChanged, "%d is a forward, and this command is for the patron's details. "+
 		"If its recipient is wrong, send nothing here.", forward.Number)
 	a.Refused = &desk.Error{Code: desk.Conflict, Field: desk.FieldForward}
@@ -242,7 +242,7 @@ func (cc *commandContext) refuseForwardContact(forward *desk.Ticket, address str
 
 // closeForward discards the sender's draft in a forward that was never sent, and otherwise explains how to
 // abandon it. The desk's own refusal would send the user to close the patron's ticket.
-func (cc *commandContext) closeForward(inv invocation, forward *desk.Ticket, d *desk.Draft) Answer {
+func (cc *commandContext) closeForward(inv invocation, forward *desk.Ticket, d *desk.Draft) Response {
 	if get(cc, func(r desk.Reader) bool { return r.UnsentCopy(forward, forward.Entries+1) != nil }) {
 		return cc.discardDraft(inv)
 	}

@@ -12,8 +12,8 @@ import (
 
 // MissingFromReply returns what a reply seems to lack: a file that it announces, and the values of
 // placeholders. number is its ticket, the chat that becomes one, or 0. files are its attachments.
-func MissingFromReply(r desk.Reader, number uint64, text string, files []string) audience.Doubts {
-	doubts := audience.Doubts{Placeholders: strings.Join(UnfilledPlaceholders(r, number, text), ", ")}
+func MissingFromReply(r desk.Reader, number uint64, text string, files []string) audience.ConfirmationReasons {
+	doubts := audience.ConfirmationReasons{Placeholders: strings.Join(UnfilledPlaceholders(r, number, text), ", ")}
 	if len(files) == 0 && forwardedFiles(r, number) == 0 {
 		doubts.File = audience.AnnouncedFile(text)
 	}
@@ -44,7 +44,7 @@ type incompleteDraft struct {
 
 // askBeforeSending combines all warnings about a draft into one confirmation prompt. If asked is true,
 // the caller must not send the draft. to lists the recipients given as arguments of !send, if any.
-func (cc *commandContext) askBeforeSending(inv invocation, ticket *desk.Ticket, d *desk.Draft, to []string) (a Answer, asked bool) {
+func (cc *commandContext) askBeforeSending(inv invocation, ticket *desk.Ticket, d *desk.Draft, to []string) (a Response, asked bool) {
 	question := cc.incompleteQuestion(ticket, d)
 	a, asked = cc.askAboutRefusedInput(inv, ticket, d)
 	if question == "" {
@@ -55,7 +55,7 @@ func (cc *commandContext) askBeforeSending(inv invocation, ticket *desk.Ticket, 
 		a = cc.showNewer(inv, inv.newAnswer(desk.Result{}))
 	}
 	if a.Text != "" {
-		a.Text += "\n" + wording.Capital(question)
+		a.Text += "\n" + wording.Capitalize(question)
 		return a, true
 	}
 
@@ -67,7 +67,7 @@ func (cc *commandContext) askBeforeSending(inv invocation, ticket *desk.Ticket, 
 
 	send := cc.sendAnywayStep(inv.ticket)
 	send.Command += inv.typedArgs()
-	a = cc.refusef(notSent, "%s Your draft to %s:\n%s", question, recipients, wording.Cut(d.Text(), maxShownDraftRunes))
+	a = cc.refusef(notSent, "%s Your draft to %s:\n%s", question, recipients, wording.Truncate(d.Text(), maxShownDraftRunes))
 	return cc.withRecipientWarnings(a, inv.ticket).withSteps(send), true
 }
 

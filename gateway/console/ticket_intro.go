@@ -59,7 +59,7 @@ func IntroducesTicket(me string, e desk.Event) bool {
 // TicketIntro returns the first message in a ticket's conversation: the patron, the reply
 // recipients, and as many recent entries as fit.
 func TicketIntro(v TicketView, name func(account string) string) string {
-	return strings.Join(slices.Concat(v.heading(), v.transcript(name), []string{v.draftHint()}, mapSlice(v.steps(), Step.String)), "\n")
+	return strings.Join(slices.Concat(v.heading(), v.transcript(name), []string{v.draftHint()}, mapSlice(v.steps(), NextStep.String)), "\n")
 }
 
 // previewsForward reports whether the introduction shows a new forward as it will be sent.
@@ -83,7 +83,7 @@ func (v TicketView) heading() (out []string) {
 	switch {
 	case v.previewsForward():
 		first := fmt.Sprintf("Draft to %s, forward %d of ticket %d.", to, v.Number, v.Parent)
-		out = []string{first + private + warnings, subject, wording.Cut(v.Draft.Text(), maxShownDraftRunes)}
+		out = []string{first + private + warnings, subject, wording.Truncate(v.Draft.Text(), maxShownDraftRunes)}
 	case v.Parent != 0:
 		out = []string{fmt.Sprintf("Forward %d of ticket %d, to %s.", v.Number, v.Parent, to) + private + warnings, subject}
 	default:
@@ -163,27 +163,27 @@ func (v TicketView) draftHint() string {
 	return "What you type here is a draft."
 }
 
-func (v TicketView) steps() (steps []Step) {
+func (v TicketView) steps() (steps []NextStep) {
 	if n := len(v.Forwards); n > 0 {
-		steps = append(steps, Step{Label: fmt.Sprint("Read forward ", v.Forwards[n-1]), Command: syntaxAt(Place{}, HistoryCommand, v.Forwards[n-1]), Bot: true})
+		steps = append(steps, NextStep{Label: fmt.Sprint("Read forward ", v.Forwards[n-1]), Command: syntaxAt(Conversation{}, HistoryCommand, v.Forwards[n-1]), Bot: true})
 	}
 	if v.AsksIfAnswered() {
 		steps = append(steps, answerCheckSteps...)
 	}
 	if v.wasLookedUp() {
-		steps = append(steps, Step{Label: "If it wasn't them", Command: "!lookup wrong person"})
+		steps = append(steps, NextStep{Label: "If it wasn't them", Command: "!lookup wrong person"})
 	}
 
 	_, suggested := addressWarnings(v.Ticket)
 	for _, address := range suggested {
-		steps = append(steps, Step{Label: useAddressLabel, Command: "!email " + address})
+		steps = append(steps, NextStep{Label: useAddressLabel, Command: "!email " + address})
 	}
 
 	switch {
 	case v.Draft != nil && !v.previewsForward():
-		return append(steps, Step{Label: "See your draft", Command: "!reply"})
+		return append(steps, NextStep{Label: "See your draft", Command: "!reply"})
 	case v.Parent != 0:
-		return append(steps, Step{Label: "Send it to " + addressList(v.To), Command: "!send"})
+		return append(steps, NextStep{Label: "Send it to " + addressList(v.To), Command: "!send"})
 	}
-	return append(steps, Step{Label: "Send it to the patron", Command: "!send"})
+	return append(steps, NextStep{Label: "Send it to the patron", Command: "!send"})
 }

@@ -51,7 +51,7 @@ func (s *snapshot) ticketGroup(ticket *desk.Ticket) ticketGroup {
 }
 
 // listTickets lists the sender's tickets and the unassigned ones, or all, or those of a department.
-func listTickets(cc *commandContext, inv invocation) Answer {
+func listTickets(cc *commandContext, inv invocation) Response {
 	s := cc.snapshot()
 	filters, problem := s.ticketFilters(inv.args)
 	if problem != "" {

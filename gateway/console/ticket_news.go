@@ -14,7 +14,7 @@ import (
 
 // showNewer shows the ticket entries that arrived after the draft was started. Sending the draft
 // then needs another !send.
-func (cc *commandContext) showNewer(inv invocation, answer Answer) Answer {
+func (cc *commandContext) showNewer(inv invocation, response Response) Response {
 	why := ""
 	var seen desk.Cursor
 	cc.view(func(r desk.Reader) error {
@@ -30,16 +30,16 @@ func (cc *commandContext) showNewer(inv invocation, answer Answer) Answer {
 	})
 
 	if why == "" {
-		return answer
+		return response
 	}
 
 	cc.markTicketRead(inv.ticket, seen.Seq)
-	answer.Text = refusal(notSent, why)
-	answer.Next = nil
+	response.Text = refusal(notSent, why)
+	response.Next = nil
 	if ticket, d := cc.draft(inv.ticket); d != nil && len(d.To) > 0 && !desk.SameAddresses(d.To, cc.draftRecipients(ticket)) {
-		answer.Text += "\nYour draft now goes to " + cc.confirmRecipients(ticket, d) + "." + cc.untickedNotice(ticket)
+		response.Text += "\nYour draft now goes to " + cc.confirmRecipients(ticket, d) + "." + cc.untickedNotice(ticket)
 	}
-	return cc.withRecipientWarnings(answer, inv.ticket).withSteps(cc.sendAnywayStep(inv.ticket))
+	return cc.withRecipientWarnings(response, inv.ticket).withSteps(cc.sendAnywayStep(inv.ticket))
 }
 
 // newsText says what has arrived in a ticket after event seen, or returns "". Messages in the ticket are

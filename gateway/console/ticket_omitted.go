@@ -20,14 +20,14 @@ import (
 // draft. It counts only once the sender adds more text to that draft.
 
 // addAnyway is the step that adds the text in a heldList to the draft.
-var addAnyway = Step{Label: "Add it anyway", Command: "!1"}
+var addAnyway = NextStep{Label: "Add it anyway", Command: "!1"}
 
 // loneCommandRE matches a "!word" without text. In other scripts, a whole sentence may have no spaces.
 var loneCommandRE = regexp.MustCompile(`^\s*! ?[\p{Latin}_-]+[.!?]?\s*$`)
 
 // refuseTypo keeps a suspected mistyped command out of a ticket's draft. "!1" adds it anyway, since
 // !send would email the draft.
-func (cc *commandContext) refuseTypo(ticket uint64, p parsedInput) Answer {
+func (cc *commandContext) refuseTypo(ticket uint64, p parsedInput) Response {
 	_, d := cc.draft(ticket)
 	hasText := d != nil && len(d.Lines) > 0
 
@@ -51,12 +51,12 @@ func (cc *commandContext) refuseTypo(ticket uint64, p parsedInput) Answer {
 			omitted:     omitted,
 			unknownWord: !omitted && hasText,
 			prose:       p.holdReason == holdMissingBang && p.weak && p.colleagueReason == "",
-		}, Answer{})
+		}, Response{})
 	}
 
 	why, next := cc.explainTypo(p, release)
 	discard := cc.discardStep("Discard your draft", ticket)
-	offered := slices.ContainsFunc(next, func(s Step) bool { return s.Command == discard.Command })
+	offered := slices.ContainsFunc(next, func(s NextStep) bool { return s.Command == discard.Command })
 	if d != nil && p.holdReason == holdUnknownCommand && p.word != "" && !offered {
 		next = slices.Insert(next, len(next)-1, discard) // release stays last
 	}
@@ -66,7 +66,7 @@ func (cc *commandContext) refuseTypo(ticket uint64, p parsedInput) Answer {
 // dropHeldList forgets a text that refuseTypo kept before the current message, so that a later "!1"
 // cannot add an abandoned remark.
 func (cc *commandContext) dropHeldList() {
-	key := listKey{cc.me(), cc.in.Place}
+	key := listKey{cc.me(), cc.in.Conversation}
 	if l, ok := cc.lists.Peek(key); ok && l.kind == heldList && (l == cc.keptOut || l.stale) && cc.err == nil {
 		cc.lists.Remove(key)
 	}
@@ -89,21 +89,21 @@ func (cc *commandContext) resolveRetyped(p parsedInput) {
 // withdrawKeptOut forgets the previous message if it was kept out of the draft and has one of ids. It
 // returns that ID, or "".
 func (cc *commandContext) withdrawKeptOut(ids []string) (id string) {
-	l, ok := cc.lists.Peek(listKey{cc.me(), cc.in.Place})
+	l, ok := cc.lists.Peek(listKey{cc.me(), cc.in.Conversation})
 	if !ok || l.id == "" || !slices.Contains(ids, l.id) {
 		return ""
 	}
 
 	cc.uncountOmitted(l)
 	if cc.err == nil {
-		cc.lists.Remove(listKey{cc.me(), cc.in.Place})
+		cc.lists.Remove(listKey{cc.me(), cc.in.Conversation})
 	}
 	return l.id
 }
 
 // addKeptOut adds the text in a heldList to the draft. It counts as omitted until then, so that a draft
 // without lines is not deleted, along with how much of the ticket its owner had seen when they began.
-func (cc *commandContext) addKeptOut(l *numberedList) Answer {
+func (cc *commandContext) addKeptOut(l *numberedList) Response {
 	if l.omitted {
 		defer cc.uncountOmitted(l)
 	} else {
@@ -163,10 +163,10 @@ func (cc *commandContext) countOmitted(ticket uint64, delta int) {
 // askAboutOmitted returns a question in place of sending a draft that lacks some of the sender's
 // messages. asked is false if there are none, or the sender has been asked already. warning follows the
 // question's first sentence.
-func (cc *commandContext) askAboutOmitted(inv invocation, d *desk.Draft, warning string) (a Answer, asked bool) {
+func (cc *commandContext) askAboutOmitted(inv invocation, d *desk.Draft, warning string) (a Response, asked bool) {
 	justKeptOut := cc.justOmitted() && !cc.keptOut.asked
 	if d.Omitted == 0 && !justKeptOut {
-		return Answer{}, false
+		return Response{}, false
 	}
 
 	if d.Omitted > 0 {
@@ -187,7 +187,7 @@ func (cc *commandContext) askAboutOmitted(inv invocation, d *desk.Draft, warning
 
 	send := cc.sendAnywayStep(inv.ticket)
 	send.Command += inv.typedArgs()
-	a = cc.refusef(notSent, "%s to your draft.%s\nThe draft so far:\n%s", missing, warning, wording.Cut(d.Text(), maxShownDraftRunes))
+	a = cc.refusef(notSent, "%s to your draft.%s\nThe draft so far:\n%s", missing, warning, wording.Truncate(d.Text(), maxShownDraftRunes))
 	if justKeptOut && !cc.keptOut.prose { // probably a command or a private remark
 		return a.withSteps(send, add), true
 	}
@@ -195,10 +195,10 @@ func (cc *commandContext) askAboutOmitted(inv invocation, d *desk.Draft, warning
 }
 
 // offerKeptOut keeps the previous message for one more input, and returns the step that adds it.
-func (cc *commandContext) offerKeptOut() Step {
+func (cc *commandContext) offerKeptOut() NextStep {
 	again := *cc.keptOut
 	again.asked = true
-	cc.withList(&again, Answer{})
+	cc.withList(&again, Response{})
 
 	add := addAnyway
 	add.Label = "Add " + quoted(cc.displayText(again.entries[0].args), 60)

@@ -34,7 +34,7 @@ func (cc *commandContext) Commit(_ context.Context, step string, c desk.Command)
 }
 
 // outcome is like try, for the result of a ticket operation.
-func (cc *commandContext) outcome(inv invocation, result desk.Result, err error, failure string) (answer Answer, ok bool) {
+func (cc *commandContext) outcome(inv invocation, result desk.Result, err error, failure string) (response Response, ok bool) {
 	if refused := asRefusal(err); refused != nil {
 		return cc.explainRefusal(refused, inv.attempt(failure)), false
 	}
@@ -42,7 +42,7 @@ func (cc *commandContext) outcome(inv invocation, result desk.Result, err error,
 }
 
 // outcomeOrFail is like do, for the result of a ticket operation.
-func (cc *commandContext) outcomeOrFail(inv invocation, result desk.Result, err error, failure string) Answer {
+func (cc *commandContext) outcomeOrFail(inv invocation, result desk.Result, err error, failure string) Response {
 	if err != nil && cc.err == nil {
 		cc.err = err
 		cc.failed = inv.attempt(failure)
@@ -51,7 +51,7 @@ func (cc *commandContext) outcomeOrFail(inv invocation, result desk.Result, err 
 }
 
 // editTicket applies an edit to the invocation's ticket.
-func (cc *commandContext) editTicket(inv invocation, e ticketops.Edit, failure string) Answer {
+func (cc *commandContext) editTicket(inv invocation, e ticketops.Edit, failure string) Response {
 	result, err := cc.ticketOps().Apply(cc.ctx, inv.ticket, e)
 	return cc.outcomeOrFail(inv, result.Reply, err, failure)
 }

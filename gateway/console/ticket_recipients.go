@@ -34,7 +34,7 @@ func (cc *commandContext) answersForwarder(ticket *desk.Ticket) bool {
 }
 
 // sendStep returns the step that sends a ticket's draft. It adds the audience to label.
-func (cc *commandContext) sendStep(label string, number uint64) Step {
+func (cc *commandContext) sendStep(label string, number uint64) NextStep {
 	ticket, d := cc.draft(number)
 	audience := "the patron"
 	switch {
@@ -46,7 +46,7 @@ func (cc *commandContext) sendStep(label string, number uint64) Step {
 }
 
 // sendAnywayStep is sendStep for an answer that has just held the draft.
-func (cc *commandContext) sendAnywayStep(number uint64) Step {
+func (cc *commandContext) sendAnywayStep(number uint64) NextStep {
 	step := cc.sendStep("Send your draft", number)
 	step.Label += " anyway"
 	return step
@@ -66,7 +66,7 @@ func (c *Console) leftOutNotice(r desk.Reader, ticket *desk.Ticket, to []string)
 	}
 
 	leftOut = mapSlice(leftOut, func(label string) string { return inline(label, maxRemarkRunes) })
-	notice := "\nNo reply goes to " + wording.Either(leftOut) + " unless you tick them with !cc or on the ticket’s page"
+	notice := "\nNo reply goes to " + wording.ListWithOr(leftOut) + " unless you tick them with !cc or on the ticket’s page"
 	return notice + c.pageLink(ticketPath(ticket.Number))
 }
 
@@ -78,7 +78,7 @@ func (cc *commandContext) untickedNotice(ticket *desk.Ticket) string {
 
 // withRecipientWarnings adds what the sender should know before sending their draft, and the steps
 // that address it to someone who is waiting.
-func (cc *commandContext) withRecipientWarnings(a Answer, number uint64) Answer {
+func (cc *commandContext) withRecipientWarnings(a Response, number uint64) Response {
 	ticket, _ := cc.ticket(number)
 	if ticket == nil {
 		return a
@@ -96,7 +96,7 @@ func (cc *commandContext) withRecipientWarnings(a Answer, number uint64) Answer 
 		if p.ForwardedBy != "" { // only !email changes the patron
 			a.Text += " Your draft goes to the staff member, not to the author."
 			step := cc.step("Make the author the patron", "email", number).withArgs(p.Email)
-			a.Next = slices.DeleteFunc(a.Next, func(s Step) bool { return s.Command == step.Command })
+			a.Next = slices.DeleteFunc(a.Next, func(s NextStep) bool { return s.Command == step.Command })
 			a = a.withSteps(step)
 			continue
 		}

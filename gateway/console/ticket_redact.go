@@ -23,7 +23,7 @@ const (
 
 // redactTicket permanently removes a word, a message or an attachment from a ticket. "last" always
 // asks, because it could mean a message, one of its files or a line of a draft.
-func redactTicket(cc *commandContext, inv invocation) Answer {
+func redactTicket(cc *commandContext, inv invocation) Response {
 	if a, asked := cc.askAboutListNumber(inv); asked {
 		return a
 	}
@@ -55,11 +55,11 @@ func redactTicket(cc *commandContext, inv invocation) Answer {
 		return a
 	}
 
-	a := cc.redactWord(inv, word, func(word string) Answer { return cc.redactInTicket(inv, word, "") })
+	a := cc.redactWord(inv, word, func(word string) Response { return cc.redactInTicket(inv, word, "") })
 	return cc.offerRenamedFiles(inv, a, items)
 }
 
-func (cc *commandContext) redactInTicket(inv invocation, word, item string) Answer {
+func (cc *commandContext) redactInTicket(inv invocation, word, item string) Response {
 	result, err := cc.ticketOps().Redact(cc.ctx, inv.ticket, word, item, inv.confirmed)
 	if problem, ok := errors.AsType[ticketops.RedactionProblem](err); ok {
 		return cc.refusef("Not redacted", "%s", asClause(string(problem)))
@@ -67,7 +67,7 @@ func (cc *commandContext) redactInTicket(inv invocation, word, item string) Answ
 	return cc.outcomeOrFail(inv, result, err, "Not redacted").withText("%s", wording.TicketRedacted(result))
 }
 
-func (cc *commandContext) askWhatToRedact(inv invocation, items []redactionChoice) Answer {
+func (cc *commandContext) askWhatToRedact(inv invocation, items []redactionChoice) Response {
 	if len(items) == 0 {
 		return cc.refusef("Not redacted", "there are no messages left.")
 	}
@@ -118,7 +118,7 @@ func redactionChoices(r desk.Reader, me string, ticket uint64, now desk.Time) []
 	var trimmed []redactionChoice // listed last, because most emails have some
 	for _, e := range r.Thread(t, desk.PageRequest{Limit: redactEntries}).Rows {
 		for _, x := range ticketops.RedactionItems(r, e) {
-			label := redactionLabel(x, Names(r), now) + timeAndPosition(e.At, zone, newer)
+			label := redactionLabel(x, PublicNames(r), now) + timeAndPosition(e.At, zone, newer)
 			choice := redactionChoice{Option{label, x.ID}, x.File}
 			if x.Trimmed {
 				trimmed = append(trimmed, choice)
@@ -176,7 +176,7 @@ func redactionList(inv invocation, choices []redactionChoice) *numberedList {
 
 // offerRenamedFiles offers to remove the draft's files that a redaction has only renamed. before are the
 // choices until then.
-func (cc *commandContext) offerRenamedFiles(inv invocation, a Answer, before []redactionChoice) Answer {
+func (cc *commandContext) offerRenamedFiles(inv invocation, a Response, before []redactionChoice) Response {
 	if a.Reply.Seq == 0 {
 		return a
 	}

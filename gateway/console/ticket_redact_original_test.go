@@ -39,7 +39,7 @@ func TestBotNamesSoleOriginalsBeforeRedacting(t *testing.T) {
 			{"!redact 4821", "Found 2 matches."},
 			{"!1", "Redacted from ticket 1."},
 		} {
-			got, err := c.Handle(t.Context(), Input{Actor: staff("ana"), Place: Place{Ticket: 1}, Body: step.body})
+			got, err := c.Handle(t.Context(), Input{Actor: staff("ana"), Conversation: Conversation{Ticket: 1}, Body: step.body})
 			if err != nil || (strings.Contains(got.Written(), step.want) != warns && (warns || step.body != "!1")) {
 				t.Errorf("%s, %s: got %q, %v, want %q = %t", name, step.body, got.Written(), err, step.want, warns)
 			}

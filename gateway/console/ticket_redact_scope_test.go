@@ -32,7 +32,7 @@ func TestBotLimitsRedactionToOneTicket(t *testing.T) {
 		{"!redact 8841", "Found 1 match. That includes ticket 2."},
 		{"!2", "no number 2"},
 	} {
-		got, err := c.Handle(t.Context(), Input{Actor: staff("ana"), Place: Place{Ticket: 1}, Body: step.body})
+		got, err := c.Handle(t.Context(), Input{Actor: staff("ana"), Conversation: Conversation{Ticket: 1}, Body: step.body})
 		if err != nil || !strings.Contains(got.Written(), step.want) {
 			t.Fatalf("%s: got %q, %v, want %q", step.body, got.Written(), err, step.want)
 		}

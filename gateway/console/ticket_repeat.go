@@ -54,7 +54,7 @@ func keepAssignee(s *formView, fields []Field, t *desk.Ticket) {
 		return
 	}
 
-	keep := Option{Label: "No change (" + cmp.Or(Names(s.r)(t.Assignee), "unassigned") + ")", Value: assignByDepartment}
+	keep := Option{Label: "No change (" + cmp.Or(PublicNames(s.r)(t.Assignee), "unassigned") + ")", Value: assignByDepartment}
 	others := slices.DeleteFunc(fields[i].Options, func(o Option) bool { return o.Value == keep.Value })
 	fields[i].Options = append([]Option{keep}, others...)
 	fields[i].Values = []string{keep.Value}

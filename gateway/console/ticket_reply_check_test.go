@@ -31,8 +31,8 @@ func TestDraftNamesWhatAReplyWouldMiss(t *testing.T) {
 	c := New(s, s.Now, Options{StaffURL: func() string { return "https://staff.test" }})
 	assertAnswer := func(body, want, unwanted string) {
 		t.Helper()
-		answer, err := c.Handle(t.Context(), Input{Actor: staff("ana"), Place: Place{Ticket: 1}, Body: body})
-		if got := answer.Written(); err != nil || !strings.Contains(got, want) || strings.Contains(got, unwanted) {
+		response, err := c.Handle(t.Context(), Input{Actor: staff("ana"), Conversation: Conversation{Ticket: 1}, Body: body})
+		if got := response.Written(); err != nil || !strings.Contains(got, want) || strings.Contains(got, unwanted) {
 			t.Errorf("%s: got %q, %v, want %q without %q", body, got, err, want, unwanted)
 		}
 	}

@@ -13,7 +13,7 @@ import (
 
 // snoozeTicket snoozes a ticket until the given day or, if the department is closed then, its next
 // opening day.
-func snoozeTicket(cc *commandContext, inv invocation) Answer {
+func snoozeTicket(cc *commandContext, inv invocation) Response {
 	ticket, d := cc.ticket(inv.ticket)
 	if ticket == nil {
 		return cc.notFound(inv)
@@ -36,9 +36,9 @@ func snoozeTicket(cc *commandContext, inv invocation) Answer {
 	}
 
 	end := get(cc, func(r desk.Reader) time.Time { return ticketops.SnoozeEnd(r, d.ID, day) })
-	answer := cc.editTicket(inv, ticketops.Snooze(day, 0), "Not snoozed").withText(
+	response := cc.editTicket(inv, ticketops.Snooze(day, 0), "Not snoozed").withText(
 		"Ticket %d is snoozed until %s, or until the patron writes.", inv.ticket, end.Format("Monday, 2 January"))
-	return cc.withUnsentDraft(answer, inv.ticket)
+	return cc.withUnsentDraft(response, inv.ticket)
 }
 
 // parseDay parses "tomorrow", a weekday (its next occurrence), or a date.

@@ -15,7 +15,7 @@ func TestSuggestedSubjectOmitsPreChatAnswers(t *testing.T) {
 	chat := s.openChat("Ida", desk.OpenChat{Department: "reference", Question: "Hello,\nany maps?\n\nlogin: iwells"})
 	s.mustDo(staff("sally"), &desk.ClaimChat{Chat: chat})
 
-	form, err := c.Form(t.Context(), staff("sally"), Place{Chat: chat}, "ticket")
+	form, err := c.Form(t.Context(), staff("sally"), Conversation{Chat: chat}, "ticket")
 	if err != nil {
 		t.Fatal(err)
 	}

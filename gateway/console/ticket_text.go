@@ -118,7 +118,7 @@ func EntryText(r desk.Reader, me string, e *desk.TicketEntry) string {
 		e = withoutKnownTrimmed(e, thread)
 	}
 
-	text := entryText(e, me, Names(r))
+	text := entryText(e, me, PublicNames(r))
 	if text == "" {
 		return ""
 	}
@@ -156,7 +156,7 @@ func withoutKnownTrimmed(e *desk.TicketEntry, thread []*desk.TicketEntry) *desk.
 }
 
 func entryText(e *desk.TicketEntry, me string, name func(account string) string) string {
-	text := wording.Cut(strings.TrimSpace(e.Text), maxEntryText)
+	text := wording.Truncate(strings.TrimSpace(e.Text), maxEntryText)
 	if e.Truncated || len(text) < len(strings.TrimSpace(e.Text)) {
 		text += "\n(the rest is on the staff pages)"
 	}
@@ -218,7 +218,7 @@ func entryText(e *desk.TicketEntry, me string, name func(account string) string)
 		if e.By != "" {
 			who = inline(name(e.By), 40)
 		}
-		return wording.NotSent(e, who) + " " + wording.Capital(noteMarker) + text
+		return wording.NotSent(e, who) + " " + wording.Capitalize(noteMarker) + text
 	case e.Kind == desk.EntryNote:
 		return fmt.Sprintf("Note by %s, %s%s", cmp.Or(inline(name(e.By), 40), "staff"), noteMarker, text)
 	case e.Held != desk.NotHeld:
@@ -238,14 +238,14 @@ func entryText(e *desk.TicketEntry, me string, name func(account string) string)
 	}
 
 	who := entrySender(e)
-	text = Unmarked(text)
+	text = StripDeskPrefix(text)
 	if e.Auto {
 		who += " (automatic reply)"
 	}
 	if e.NewSubject && e.N > 1 {
-		who += ", under the new subject " + quoted(Unmarked(e.Subject), 100)
+		who += ", under the new subject " + quoted(StripDeskPrefix(e.Subject), 100)
 	} else if e.MayRepeat && e.Subject != "" {
-		who += ", under the subject " + quoted(Unmarked(e.Subject), 100)
+		who += ", under the subject " + quoted(StripDeskPrefix(e.Subject), 100)
 	}
 	if e.Inline {
 		who += ", replying inline"
@@ -266,7 +266,7 @@ func heldMailText(e *desk.TicketEntry) string {
 
 // entrySender formats the sender of an incoming entry as "Name <address>", omitting a missing part.
 func entrySender(e *desk.TicketEntry) string {
-	who := inline(Unmarked(e.Name), 40)
+	who := inline(StripDeskPrefix(e.Name), 40)
 	address := inline(e.Email, 100)
 	if who == "" || address == "" {
 		return cmp.Or(who, address, "Patron")

@@ -11,7 +11,7 @@ import (
 )
 
 func TestEntryText(t *testing.T) {
-	name := func(account string) string { return wording.Capital(account) }
+	name := func(account string) string { return wording.Capitalize(account) }
 	for _, c := range []struct {
 		rule string
 		e    desk.TicketEntry
@@ -146,7 +146,7 @@ func TestTypoHintsInTicket(t *testing.T) {
 		"1":     "Not added to the draft: chat 1 is waiting.\nClaim it: !claim 1",
 		"/quit": "Not added to the draft: commands start with !, not /.",
 	} {
-		if got := handle(t, w.c, Input{Actor: staff("sally"), Place: Place{Ticket: ticket}, Body: body}).Written(); !strings.HasPrefix(got, want) {
+		if got := handle(t, w.c, Input{Actor: staff("sally"), Conversation: Conversation{Ticket: ticket}, Body: body}).Written(); !strings.HasPrefix(got, want) {
 			t.Errorf("%s: got %q, want prefix %q", body, got, want)
 		}
 	}

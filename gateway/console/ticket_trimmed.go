@@ -14,7 +14,7 @@ import (
 const trimmedEntries = 200
 
 // showTrimmed shows the text that was trimmed from a ticket's latest emails, except those on hold.
-func showTrimmed(cc *commandContext, inv invocation) Answer {
+func showTrimmed(cc *commandContext, inv invocation) Response {
 	ticket, _ := cc.ticket(inv.ticket)
 	if ticket == nil {
 		return cc.notFound(inv)
@@ -35,7 +35,7 @@ func showTrimmed(cc *commandContext, inv invocation) Answer {
 
 	texts, omitted := tailThatFits(len(entries), func(i int) string {
 		e := entries[i]
-		text := wording.Cut(e.Trimmed, maxEntryText)
+		text := wording.Truncate(e.Trimmed, maxEntryText)
 		if text != e.Trimmed {
 			text += "\n(the rest is on the staff pages)"
 		}
@@ -45,7 +45,7 @@ func showTrimmed(cc *commandContext, inv invocation) Answer {
 		if e.MayRepeat {
 			text += "\n(" + wording.MayRepeatRedacted + ")"
 		}
-		return indented("Trimmed from the email of " + entrySender(e) + ", " + wording.Ago(cc.now, e.At) + ":\n" + Unmarked(text))
+		return indented("Trimmed from the email of " + entrySender(e) + ", " + wording.Ago(cc.now, e.At) + ":\n" + StripDeskPrefix(text))
 	})
 	if omitted > 0 {
 		texts = slices.Insert(texts, 0, "… earlier trimmed text is on the staff pages")

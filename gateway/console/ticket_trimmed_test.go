@@ -24,10 +24,10 @@ func TestTrimmedTextIsShownUnlessOnHold(t *testing.T) {
 			t.Fatal(err)
 		}
 
-		for body, place := range map[string]Place{"!trimmed": {Ticket: 1}, "!trimmed 1": {}} {
-			answer, err := New(s, s.Now, Options{}).Handle(t.Context(), Input{Actor: staff("ana"), Place: place, Body: body})
-			if err != nil || strings.Contains(answer.Written(), "By Friday") != want {
-				t.Errorf("%s, %s: got %q, %v, want the text: %t", auth, body, answer.Written(), err, want)
+		for body, conversation := range map[string]Conversation{"!trimmed": {Ticket: 1}, "!trimmed 1": {}} {
+			response, err := New(s, s.Now, Options{}).Handle(t.Context(), Input{Actor: staff("ana"), Conversation: conversation, Body: body})
+			if err != nil || strings.Contains(response.Written(), "By Friday") != want {
+				t.Errorf("%s, %s: got %q, %v, want the text: %t", auth, body, response.Written(), err, want)
 			}
 		}
 	}

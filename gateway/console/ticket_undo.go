@@ -19,8 +19,8 @@ var draftCommands = []string{"", "reply", "c", "faq", "mail", "ticket", "send", 
 
 // rememberTicketAction records whether the sender's latest action in a ticket is one that !undo cannot
 // reverse. Refusals and commands that only show something leave that as it is.
-func (cc *commandContext) rememberTicketAction(a Answer) {
-	ticket := cmp.Or(cc.in.Place.Ticket, a.Ticket)
+func (cc *commandContext) rememberTicketAction(a Response) {
+	ticket := cmp.Or(cc.in.Conversation.Ticket, a.Ticket)
 	if ticket == 0 {
 		return
 	}
@@ -30,7 +30,7 @@ func (cc *commandContext) rememberTicketAction(a Answer) {
 	cmd := cc.grammar.lookup(a.Command)
 	onlyOpened := a.Open != 0 && a.Reply.Seq == 0
 	switch {
-	case slices.ContainsFunc(a.Next, func(s Step) bool { return s.Command == undo }): // its label says what it does
+	case slices.ContainsFunc(a.Next, func(s NextStep) bool { return s.Command == undo }): // its label says what it does
 		cc.otherActions.Remove(key)
 	case a.Refused != nil || IsRefusal(a.Text) || onlyOpened:
 	case a.Note:
@@ -39,7 +39,7 @@ func (cc *commandContext) rememberTicketAction(a Answer) {
 		if a.Reply.Seq != 0 {
 			cc.otherActions.Remove(key)
 		}
-	case cmd != nil && !cmd.readOnly && len(a.Choices) == 0 && (a.Chat == 0 || cc.in.Place.Ticket != 0):
+	case cmd != nil && !cmd.readOnly && len(a.Choices) == 0 && (a.Chat == 0 || cc.in.Conversation.Ticket != 0):
 		cc.otherActions.Add(key, cmd.name)
 	}
 }
@@ -51,7 +51,7 @@ func (cc *commandContext) otherAction(ticket uint64) string {
 }
 
 // refuseUndoOf answers a bare !undo after the named command.
-func (cc *commandContext) refuseUndoOf(command string, ticket *desk.Ticket) Answer {
+func (cc *commandContext) refuseUndoOf(command string, ticket *desk.Ticket) Response {
 	a := cc.refusef("Not undone", "in a ticket, !undo can't reverse !%s.", strings.TrimSuffix(command, "!")).
 		withSteps(cc.reversingSteps(command, ticket)...)
 	if held, _ := cc.pendingReply(ticket.Number); held != nil {
@@ -67,23 +67,23 @@ func (cc *commandContext) refuseUndoOf(command string, ticket *desk.Ticket) Answ
 }
 
 // reversingSteps returns the steps that reverse the named command in a ticket, if there are any.
-func (cc *commandContext) reversingSteps(command string, ticket *desk.Ticket) []Step {
+func (cc *commandContext) reversingSteps(command string, ticket *desk.Ticket) []NextStep {
 	number := ticket.Number
 	switch command {
 	case "close", "snooze":
 		if ticket.Parent == 0 {
-			return []Step{cc.step("Reopen the ticket", "reopen", number)}
+			return []NextStep{cc.step("Reopen the ticket", "reopen", number)}
 		}
 	case "assign", "claim", "release", "transfer":
-		return []Step{cc.formStep("Reassign it", "assign", number, "NAME")}
+		return []NextStep{cc.formStep("Reassign it", "assign", number, "NAME")}
 	case "note":
-		return []Step{cc.step("Remove a note", "redact", number)}
+		return []NextStep{cc.step("Remove a note", "redact", number)}
 	case "tag":
-		return []Step{cc.step("Remove a tag", "untag", number)}
+		return []NextStep{cc.step("Remove a tag", "untag", number)}
 	case "forward":
 		for _, forward := range slices.Backward(ticket.Forwards) {
 			if _, d := cc.draft(forward); d != nil {
-				return []Step{cc.discardStep("Discard the forward", forward)}
+				return []NextStep{cc.discardStep("Discard the forward", forward)}
 			}
 		}
 	}

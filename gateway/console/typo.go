@@ -31,7 +31,7 @@ func (cc *commandContext) disambiguate(p parsedInput) parsedInput {
 		}
 	}
 
-	if passage := cc.passageForColleagues(cc.in.Place.number(), p.text); passage != "" {
+	if passage := cc.passageForColleagues(cc.in.Conversation.number(), p.text); passage != "" {
 		return heldForColleague(p.text, passage)
 	}
 	if cc.isRemarkToColleague(p.text) {
@@ -55,7 +55,7 @@ func (cc *commandContext) resolveAmbiguous(p parsedInput) parsedInput {
 	case l != nil && l.kind != heldList && cc.canPick(l, p.number):
 		cc.listInUse = !l.stale
 		p.holdReason = holdListNumber
-	case claimable && number != cc.in.Place.number():
+	case claimable && number != cc.in.Conversation.number():
 		p.holdReason = holdChatNumber
 	default:
 		p.kind = kindText
@@ -65,10 +65,10 @@ func (cc *commandContext) resolveAmbiguous(p parsedInput) parsedInput {
 
 // explainTypo returns a clause that explains why p looks like a mistyped command, and suggested
 // steps. asText is the step that uses it as text anyway, which comes last.
-func (cc *commandContext) explainTypo(p parsedInput, asText Step) (why string, next []Step) {
+func (cc *commandContext) explainTypo(p parsedInput, asText NextStep) (why string, next []NextStep) {
 	note := cc.formStep("Write a note", "note", 0, "TEXT")
 	if p.colleagueReason != "" {
-		return p.colleagueReason, []Step{cc.formStep("Ask colleagues", "ask", 0, "QUESTION"), note, asText}
+		return p.colleagueReason, []NextStep{cc.formStep("Ask colleagues", "ask", 0, "QUESTION"), note, asText}
 	}
 
 	switch p.holdReason {
@@ -80,32 +80,32 @@ func (cc *commandContext) explainTypo(p parsedInput, asText Step) (why string, n
 		return why, append(next, asText)
 	case holdLaterMessage:
 		if p.weak {
-			return fmt.Sprintf("it contains !%s. Send a command as a separate message.", p.word), []Step{cc.usageHelpStep(p.word), asText}
+			return fmt.Sprintf("it contains !%s. Send a command as a separate message.", p.word), []NextStep{cc.usageHelpStep(p.word), asText}
 		}
 		return fmt.Sprintf("one of the lines starts with %s. Send a command as a separate message.",
 				withBang(p.word)),
-			[]Step{cc.usageHelpStep(p.word), asText}
+			[]NextStep{cc.usageHelpStep(p.word), asText}
 	case holdQuote:
-		return "it could be a quotation or a note.", []Step{note, asText}
+		return "it could be a quotation or a note.", []NextStep{note, asText}
 	case holdMissingBang:
 		if !cc.grammar.isCommandName(p.word) { // only a consortium has !wrong
-			return "it begins like a remark for colleagues.", []Step{note, asText}
+			return "it begins like a remark for colleagues.", []NextStep{note, asText}
 		}
 	case holdQuotedNote:
-		return quotationReason(p.text), []Step{note, asText}
+		return quotationReason(p.text), []NextStep{note, asText}
 	case holdNoteReply:
-		return replyReasons[p.holdReason], []Step{note, asText}
+		return replyReasons[p.holdReason], []NextStep{note, asText}
 	case holdStaleReply:
-		return replyReasons[p.holdReason], []Step{asText}
+		return replyReasons[p.holdReason], []NextStep{asText}
 	case holdSlash:
 		if cc.grammar.byName[p.word] == nil {
-			return "commands start with !, not /.", []Step{cc.helpStep(), asText}
+			return "commands start with !, not /.", []NextStep{cc.helpStep(), asText}
 		}
 	case holdChatNumber:
-		return fmt.Sprintf("chat %d is waiting.", p.number), []Step{cc.step("Claim it", "claim", uint64(p.number)), asText}
+		return fmt.Sprintf("chat %d is waiting.", p.number), []NextStep{cc.step("Claim it", "claim", uint64(p.number)), asText}
 	case holdListNumber:
 		return "it looks like a number from the list above.",
-			[]Step{{Label: "Pick from it", Command: fmt.Sprintf("!%d", p.number)}, asText}
+			[]NextStep{{Label: "Pick from it", Command: fmt.Sprintf("!%d", p.number)}, asText}
 	}
 
 	why = "it looks like a command."
@@ -119,21 +119,21 @@ func (cc *commandContext) explainTypo(p parsedInput, asText Step) (why string, n
 const maxRetypedBytes = 200
 
 // retypeSteps returns the step that runs a held text as the named command, if there is one.
-func (cc *commandContext) retypeSteps(p parsedInput, name string) []Step {
+func (cc *commandContext) retypeSteps(p parsedInput, name string) []NextStep {
 	cmd := cc.grammar.byName[name]
 	switch {
-	case cmd == nil, p.word == "urgent" && cc.in.Place.Chat != 0: // holdTypo has a step for that
+	case cmd == nil, p.word == "urgent" && cc.in.Conversation.Chat != 0: // holdTypo has a step for that
 		return nil
-	case cmd.sendsHeld && cc.in.Place.Ticket != 0:
-		return []Step{cc.sendOrWriteStep(cc.in.Place.Ticket)}
+	case cmd.sendsHeld && cc.in.Conversation.Ticket != 0:
+		return []NextStep{cc.sendOrWriteStep(cc.in.Conversation.Ticket)}
 	case cmd.sendsHeld: // in a chat, !send would deliver the typo
 		return nil
 	}
 
-	if _, d := cc.draft(cc.in.Place.Ticket); d != nil && p.word == "discard" {
-		return []Step{cc.discardStep("Discard your draft", cc.in.Place.Ticket)}
+	if _, d := cc.draft(cc.in.Conversation.Ticket); d != nil && p.word == "discard" {
+		return []NextStep{cc.discardStep("Discard your draft", cc.in.Conversation.Ticket)}
 	}
-	if inv := (invocation{cmd: cmd, chat: cc.in.Place.number()}); cmd.scope != scopeDesk && cc.resolveNumber(&inv) != "" {
+	if inv := (invocation{cmd: cmd, chat: cc.in.Conversation.number()}); cmd.scope != scopeDesk && cc.resolveNumber(&inv) != "" {
 		return cc.fittingSteps(inv)
 	}
 
@@ -142,7 +142,7 @@ func (cc *commandContext) retypeSteps(p parsedInput, name string) []Step {
 		args = ""
 	}
 
-	step := Step{Label: "Run it as a command", Command: strings.TrimSpace("!" + name + " " + args)}
+	step := NextStep{Label: "Run it as a command", Command: strings.TrimSpace("!" + name + " " + args)}
 	startsWithWord := strings.EqualFold(strings.TrimFunc(first, notLetter), p.word)
 	if !startsWithWord || len(args) > maxRetypedBytes || strings.Contains(p.text, "\n") {
 		step.Command = cmd.usage(false)
@@ -159,16 +159,16 @@ func (cc *commandContext) retypeSteps(p parsedInput, name string) []Step {
 	case cc.onPages, synonyms[p.word] != "":
 		step.Label = cmd.label
 	}
-	return []Step{step}
+	return []NextStep{step}
 }
 
 // holdTypo holds a suspected mistyped command in a chat and explains why.
-func (cc *commandContext) holdTypo(p parsedInput) Answer {
+func (cc *commandContext) holdTypo(p parsedInput) Response {
 	if a, handled := cc.answerMistypedSend(p); handled {
 		return a
 	}
 
-	why, next := cc.explainTypo(p, Step{Label: sendAnyway, Command: "!send"})
+	why, next := cc.explainTypo(p, NextStep{Label: sendAnyway, Command: "!send"})
 	if p.holdReason == holdQuotedNote {
 		why += " Write your answer without it."
 	}
@@ -206,7 +206,7 @@ func unknownCommandText(word string) string {
 	if slices.Contains(reservedWords, word) {
 		return fmt.Sprintf("!%s isn't available yet.", word)
 	}
-	return fmt.Sprintf("there is no command !%s.", wording.Cut(wording.OneLine(word), 30))
+	return fmt.Sprintf("there is no command !%s.", wording.Truncate(wording.OneLine(word), 30))
 }
 
 // synonyms maps words that staff try as commands to the commands to suggest.
@@ -218,7 +218,7 @@ var synonyms = map[string]string{
 var settingsWords = []string{"settings", "setting", "preferences", "profile", "signature", "password"}
 
 // withSettingsLink adds the link to the sender's settings to the refusal of one of settingsWords.
-func (cc *commandContext) withSettingsLink(a Answer, p parsedInput) Answer {
+func (cc *commandContext) withSettingsLink(a Response, p parsedInput) Response {
 	if !slices.Contains(settingsWords, p.word) || !IsRefusal(a.Text) {
 		return a
 	}
@@ -228,14 +228,14 @@ func (cc *commandContext) withSettingsLink(a Answer, p parsedInput) Answer {
 // nearestPermitted returns the command that word may mean, or "" if the sender's role can't use it.
 func (cc *commandContext) nearestPermitted(word string) string {
 	near := cmp.Or(synonyms[word], formerNames[word], cc.grammar.nearest(word))
-	if near == "" || len(cc.permittedSteps([]Step{{Command: near}})) == 0 {
+	if near == "" || len(cc.permittedSteps([]NextStep{{Command: near}})) == 0 {
 		return ""
 	}
 	return near
 }
 
 // explainUnknown returns a clause saying that word is not a command, and what to type instead.
-func (cc *commandContext) explainUnknown(word string) (why string, next []Step) {
+func (cc *commandContext) explainUnknown(word string) (why string, next []NextStep) {
 	why = unknownCommandText(word)
 	if next = cc.ticketStatusSteps(word); next != nil {
 		return why, next
@@ -263,7 +263,7 @@ func (g *grammar) nearest(word string) string {
 	}
 
 	for i := range g.table {
-		if name := g.table[i].name; !g.isUnguarded(name) && wording.OneTypo([]rune(word), []rune(name)) {
+		if name := g.table[i].name; !g.isUnguarded(name) && wording.DiffersByOneTypo([]rune(word), []rune(name)) {
 			return name
 		}
 	}

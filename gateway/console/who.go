@@ -14,7 +14,7 @@ import (
 
 // whoIs handles !who: it describes a colleague, a chat's patron, or the staffing of all
 // departments.
-func whoIs(cc *commandContext, inv invocation) Answer {
+func whoIs(cc *commandContext, inv invocation) Response {
 	s := cc.snapshot()
 	switch {
 	case inv.args != "":
@@ -29,7 +29,7 @@ func whoIs(cc *commandContext, inv invocation) Answer {
 }
 
 // describeChat shows a chat's patron, status, participants and files.
-func (cc *commandContext) describeChat(s *snapshot, inv invocation) Answer {
+func (cc *commandContext) describeChat(s *snapshot, inv invocation) Response {
 	chat, d := cc.chat(inv.chat)
 	if chat == nil {
 		return cc.notFound(inv)
@@ -49,7 +49,7 @@ func (cc *commandContext) describeChat(s *snapshot, inv invocation) Answer {
 	}
 
 	out := append([]string{"Chat " + joinFields(chatTitle(chat, s.departmentLabel(chat.Department)), s.chatStatus(chat)), asked + "."}, contact...)
-	if notice := wording.NotKept(chat, d); notice != "" {
+	if notice := wording.ChatDeletionNotice(chat, d); notice != "" {
 		out = append(out, notice)
 	}
 	if len(chat.Joined) > 0 {
@@ -66,7 +66,7 @@ func (cc *commandContext) describeChat(s *snapshot, inv invocation) Answer {
 		out = append(out, "The patron has the chat open.")
 	default:
 		out = append(out,
-			fmt.Sprintf("The patron left the chat page %s ago.", wording.Roughly(s.now.Sub(chat.Detached))))
+			fmt.Sprintf("The patron left the chat page %s ago.", wording.ShortDuration(s.now.Sub(chat.Detached))))
 	}
 
 	resent, accept := cc.offerProposal(chat)
@@ -75,7 +75,7 @@ func (cc *commandContext) describeChat(s *snapshot, inv invocation) Answer {
 }
 
 // describeTicket shows a ticket's patron, status and assignee.
-func describeTicket(cc *commandContext, inv invocation) Answer {
+func describeTicket(cc *commandContext, inv invocation) Response {
 	s := cc.snapshot()
 	if inv.args != "" {
 		return cc.describeColleague(s, inv.args)
@@ -110,7 +110,7 @@ func describeTicket(cc *commandContext, inv invocation) Answer {
 		out = append(out, fmt.Sprintf("Linked to ticket %d.", other.Number))
 	}
 
-	var next []Step
+	var next []NextStep
 	if get(cc, func(r desk.Reader) bool { return r.FirstFlagged(ticket) != nil }) {
 		out = append(out, "A message may repeat redacted text. Redact what has come back.")
 		next = append(next, cc.step("Then mark it as checked", "checked", ticket.Number))
@@ -122,7 +122,7 @@ func describeTicket(cc *commandContext, inv invocation) Answer {
 }
 
 // describeColleague shows the status of the named colleague or department.
-func (cc *commandContext) describeColleague(s *snapshot, name string) Answer {
+func (cc *commandContext) describeColleague(s *snapshot, name string) Response {
 	m := matchRecipient(name, s.staff, s.deptViews)
 	switch {
 	case m.staff != nil && m.rest == "":

@@ -47,5 +47,5 @@ func Size(n uint64) string {
 	return fmt.Sprintf("%.1f MB", float64(n)/1e6)
 }
 
-// Space formats disk space in gigabytes: "12.3 GB".
-func Space(n uint64) string { return fmt.Sprintf("%.1f GB", float64(n)/1e9) }
+// DiskSpace formats disk space in gigabytes: "12.3 GB".
+func DiskSpace(n uint64) string { return fmt.Sprintf("%.1f GB", float64(n)/1e9) }

@@ -11,7 +11,7 @@ import (
 )
 
 // Topic returns the display name of a recorded question's tag.
-func Topic(tag string) string { return Capital(cmp.Or(tag, "no topic")) }
+func Topic(tag string) string { return Capitalize(cmp.Or(tag, "no topic")) }
 
 // ByChannel describes how a question was asked, as in "by phone".
 func ByChannel(c desk.Channel) string {

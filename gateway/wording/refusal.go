@@ -55,7 +55,7 @@ func Refusal(e *desk.Error, values map[string]string) string {
 const genericRefusal = "something went wrong on our side"
 
 // RefusalSentence is like Refusal, but returns a complete sentence.
-func RefusalSentence(e *desk.Error) string { return Capital(Refusal(e, nil)) + "." }
+func RefusalSentence(e *desk.Error) string { return Capitalize(Refusal(e, nil)) + "." }
 
 // expand substitutes the template's variables. complete is false if one of them is undefined.
 func (x refusalTemplate) expand(vars map[string]string) (text string, complete bool) {

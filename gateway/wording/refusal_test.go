@@ -55,7 +55,7 @@ func TestEveryTemplateIsReachable(t *testing.T) {
 		if got := Refusal(&desk.Error{Code: x.code}, nil); got == genericRefusal {
 			t.Errorf("%s has no general clause", x.code)
 		}
-		if (Capital(x.text) == x.text && !strings.HasPrefix(x.text, "$")) || strings.HasSuffix(x.text, ".") {
+		if (Capitalize(x.text) == x.text && !strings.HasPrefix(x.text, "$")) || strings.HasSuffix(x.text, ".") {
 			t.Errorf("%q is no clause", x.text)
 		}
 	}

@@ -10,9 +10,9 @@ func UnclosedTickets(x desk.UnclosedTickets) string {
 		" indefinitely, because retention starts only when a ticket is closed."
 }
 
-// NotKept tells staff why a chat will be deleted, and what a ticket would change. It returns "" for a
+// ChatDeletionNotice tells staff why a chat will be deleted, and what a ticket would change. It returns "" for a
 // chat that is kept, and for a practice chat. dept may be nil.
-func NotKept(chat *desk.Chat, dept *desk.Department) string {
+func ChatDeletionNotice(chat *desk.Chat, dept *desk.Department) string {
 	if !chat.NoStore || chat.Practice() {
 		return ""
 	}

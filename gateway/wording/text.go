@@ -22,8 +22,8 @@ func OneLine(s string) string {
 	return strings.Join(strings.Fields(s), " ")
 }
 
-// Capital upper-cases the first letter of s.
-func Capital(s string) string {
+// Capitalize upper-cases the first letter of s.
+func Capitalize(s string) string {
 	_, n := utf8.DecodeRuneInString(s)
 	return strings.ToUpper(s[:n]) + s[n:]
 }
@@ -33,14 +33,14 @@ func FAQTopic(topic string) string {
 	if topic != strings.ToLower(topic) {
 		return topic
 	}
-	return Capital(topic)
+	return Capitalize(topic)
 }
 
 // List joins words with commas and "and": "a", "a and b", "a, b and c".
 func List(words []string) string { return joinList(words, " and ") }
 
-// Either joins words with commas and "or": "a", "a or b", "a, b or c".
-func Either(words []string) string { return joinList(words, " or ") }
+// ListWithOr joins words with commas and "or": "a", "a or b", "a, b or c".
+func ListWithOr(words []string) string { return joinList(words, " or ") }
 
 func joinList(words []string, last string) string {
 	if n := len(words); n > 1 {
@@ -49,8 +49,8 @@ func joinList(words []string, last string) string {
 	return strings.Join(words, "")
 }
 
-// Cut truncates s to at most n runes, including the trailing "…".
-func Cut(s string, n int) string {
+// Truncate truncates s to at most n runes, including the trailing "…".
+func Truncate(s string, n int) string {
 	if _, more := firstRunes(s, n); !more {
 		return s
 	}
@@ -100,9 +100,9 @@ func Action(text, by string) string {
 	return text
 }
 
-// OneTypo reports whether a and b differ by exactly one substitution, insertion, deletion or
+// DiffersByOneTypo reports whether a and b differ by exactly one substitution, insertion, deletion or
 // transposition of adjacent letters.
-func OneTypo(a, b []rune) bool {
+func DiffersByOneTypo(a, b []rune) bool {
 	for len(a) > 0 && len(b) > 0 && a[0] == b[0] {
 		a, b = a[1:], b[1:]
 	}

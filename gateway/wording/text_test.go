@@ -4,7 +4,7 @@ package wording
 
 import "testing"
 
-func TestOneTypo(t *testing.T) {
+func TestDiffersByOneTypo(t *testing.T) {
 	for _, c := range []struct {
 		a, b string
 		want bool
@@ -18,7 +18,7 @@ func TestOneTypo(t *testing.T) {
 		{"cls", "close", false},
 		{"", "close", false},
 	} {
-		if got := OneTypo([]rune(c.a), []rune(c.b)); got != c.want {
+		if got := DiffersByOneTypo([]rune(c.a), []rune(c.b)); got != c.want {
 			t.Errorf("OneTypo(%q, %q) = %t, want %t", c.a, c.b, got, c.want)
 		}
 	}

@@ -25,8 +25,8 @@ func TestDurations(t *testing.T) {
 		{2 * time.Hour, "2 h", "2 h", "2 hours"},
 		{72 * time.Hour, "3 days", "3 days", "3 days"},
 	} {
-		if Duration(c.d) != c.duration || Roughly(c.d) != c.roughly || InWords(c.d) != c.words {
-			t.Errorf("%s: %q, %q and %q", c.d, Duration(c.d), Roughly(c.d), InWords(c.d))
+		if Duration(c.d) != c.duration || ShortDuration(c.d) != c.roughly || DurationInWords(c.d) != c.words {
+			t.Errorf("%s: %q, %q and %q", c.d, Duration(c.d), ShortDuration(c.d), DurationInWords(c.d))
 		}
 	}
 }
@@ -61,21 +61,21 @@ func TestWords(t *testing.T) {
 		{Count(1200, "entry"), "1,200 entries"},
 		{CountPlain(1200, "person"), "1200 people"},
 		{CountPlain(0, "day"), "0 days"},
-		{Space(1_234_000_000), "1.2 GB"},
+		{DiskSpace(1_234_000_000), "1.2 GB"},
 		{List(nil), ""},
 		{List([]string{"a"}), "a"},
 		{List([]string{"a", "b"}), "a and b"},
 		{List([]string{"a", "b", "c"}), "a, b and c"},
-		{Cut("abc", 3), "abc"},
-		{Cut("ab cd", 4), "ab…"},
-		{Cut("äöüß", 3), "äö…"},
+		{Truncate("abc", 3), "abc"},
+		{Truncate("ab cd", 4), "ab…"},
+		{Truncate("äöüß", 3), "äö…"},
 		{FirstWords(" äö\nü ", 4), "äö ü"},
 		{FirstWords("ab cd", 3), "ab …"},
 		{CutAtBlank("one two", 7), "one two"},
 		{CutAtBlank("one two", 6), "one tw…"},
 		{CutAtBlank("three four", 7), "three…"},
 		{OneLine(" a\n\tb\u202e\x00c "), "a b c"},
-		{Capital("über"), "Über"},
+		{Capitalize("über"), "Über"},
 		{Ago(5000, 4500), "just now"},
 		{Ago(5000, 2000), "3 s ago"},
 	} {
@@ -86,7 +86,7 @@ func TestWords(t *testing.T) {
 }
 
 func TestEmptyAndNegativeInput(t *testing.T) {
-	for _, c := range [][2]string{{Capital(""), ""}, {Number(-123), "-123"}, {Number(-123456), "-123,456"}} {
+	for _, c := range [][2]string{{Capitalize(""), ""}, {Number(-123), "-123"}, {Number(-123456), "-123,456"}} {
 		if c[0] != c[1] {
 			t.Errorf("got %q, want %q", c[0], c[1])
 		}

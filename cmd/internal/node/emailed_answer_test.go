@@ -135,7 +135,7 @@ func TestProposalStopsUnseenChatReply(t *testing.T) {
 
 	chat := recordsOf[desk.Chat](d)[0]
 	left, err := desk.Get(t.Context(), d.node.ReplicatedStore(), desk.StaffActor("ana", ""), func(r desk.Reader) string {
-		return console.LeftText(r, chat)
+		return console.PatronLeftText(r, chat)
 	})
 	if want := "only once the new address is accepted"; err != nil || !strings.Contains(left, want) {
 		t.Errorf("got %q, %v in the chat, want %q in it", left, err, want)

@@ -80,7 +80,7 @@ func TestStoredAnswersReachPatronsAsWritten(t *testing.T) {
 	}
 
 	ticket := d.emailQuestions("Kiln")[0].Number
-	bot := d.botAt(console.Place{})
+	bot := d.botAt(console.Conversation{})
 	bot(fmt.Sprintf("!c %d opening show", ticket), `"See `+hoursPage+`"`)
 	d.assertText(d.staffPage(fmt.Sprintf("/answers?chat=%d&q=kiln", ticket), nil), "1. See "+hoursPage+`\n6. Call 555-0100 now`)
 }

@@ -58,7 +58,7 @@ func TestBotAsksAboutIncompleteReply(t *testing.T) {
 	d.setUpLibrary()
 	d.as("ana", &desk.SetSavedReply{SavedReply: desk.SavedReply{Owner: "ana", Name: "ready", Text: "Ready until {date}."}})
 	n := d.emailQuestions("forms")[0].Number
-	say := d.botAt(console.Place{Ticket: n})
+	say := d.botAt(console.Conversation{Ticket: n})
 
 	for text, question := range map[string]string{
 		"The form is attached.":                "“The form is attached”, but it has no file",
@@ -80,11 +80,11 @@ func TestBotAsksAboutIncompleteReply(t *testing.T) {
 	send := func(account, id, want string) {
 		t.Helper()
 		key := desk.IdempotencyKey{Kind: desk.KeyWeb, Principal: account, ID: id}
-		a, err := bot.Handle(t.Context(), console.Input{Actor: desk.StaffActor(account, ""), Key: key, Place: console.Place{Ticket: n}, Body: "!send"})
+		a, err := bot.Handle(t.Context(), console.Input{Actor: desk.StaffActor(account, ""), Key: key, Conversation: console.Conversation{Ticket: n}, Body: "!send"})
 		d.must(err)
 		d.assertShows(a.Written(), want)
 	}
-	_, err := bot.Handle(t.Context(), console.Input{Actor: desk.StaffActor("admin", ""), Place: console.Place{Ticket: n}, Body: "!reply"})
+	_, err := bot.Handle(t.Context(), console.Input{Actor: desk.StaffActor("admin", ""), Conversation: console.Conversation{Ticket: n}, Body: "!reply"})
 	d.must(err)
 	send("admin", "with-file", "with 1 file")
 

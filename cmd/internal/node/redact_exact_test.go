@@ -31,11 +31,11 @@ func (d *agingDesk) assertShows(got string, want ...string) {
 }
 
 // botAt returns a function that types to the bot as Ana, and checks its answer.
-func (d *agingDesk) botAt(place console.Place) func(text, want string) {
+func (d *agingDesk) botAt(conversation console.Conversation) func(text, want string) {
 	bot := console.New(d.node.ReplicatedStore(), d.now, console.Options{})
 	return func(text, want string) {
 		d.t.Helper()
-		a, err := bot.Handle(d.t.Context(), console.Input{Actor: desk.StaffActor("ana", ""), Place: place, Body: text})
+		a, err := bot.Handle(d.t.Context(), console.Input{Actor: desk.StaffActor("ana", ""), Conversation: conversation, Body: text})
 		d.must(err)
 		d.assertShows(a.Written(), want)
 		if strings.Contains(strings.ToLower(a.Written()), retained.prefix()) {
@@ -131,7 +131,7 @@ func (p *patron) redactInTicket(secret func() string) {
 	p.sendWithFiles("", "My PIN is "+secret())
 	p.as("admin", &desk.AddNote{Ticket: p.ticket, Text: "Call back"})
 
-	bot := p.botAt(console.Place{Ticket: p.ticket})
+	bot := p.botAt(console.Conversation{Ticket: p.ticket})
 	bot("!redact last", "!2 Message from")
 	bot("!redact 2", "Pick it: !2")
 	bot("!2", "Redacted from ticket")
@@ -165,7 +165,7 @@ func (p *patron) redactInChat(secret func() string) {
 	p.as("ana", &desk.HoldText{Chat: p.chat, Text: strings.Join(wrapped, " "), Why: "slip"})
 	say("My PIN is " + secret())
 
-	bot := p.botAt(console.Place{Chat: p.chat})
+	bot := p.botAt(console.Conversation{Chat: p.chat})
 	bot("!redact last", "!2 The latest message")
 	bot("!status", "You")
 	bot("!2", "that list has expired")

@@ -22,18 +22,18 @@ func newUrgentDesk(t *testing.T) (*agingDesk, uint64) {
 
 	p := d.newPatron(retained)
 	p.openChat()
-	d.botAt(console.Place{Chat: p.chat})("!claim", "is yours")
+	d.botAt(console.Conversation{Chat: p.chat})("!claim", "is yours")
 	return d, p.chat
 }
 
 func TestViewerContactDoesNotReplaceAdmins(t *testing.T) {
 	d, chat := newUrgentDesk(t)
 	d.connect("admin", "vera")
-	d.botAt(console.Place{Chat: chat})("!urgent", "calling admin and vera")
+	d.botAt(console.Conversation{Chat: chat})("!urgent", "calling admin and vera")
 }
 
 func TestUrgentTicketIsNotPromisedToItsDepartment(t *testing.T) {
 	d, chat := newUrgentDesk(t)
 	d.as("ana", &desk.MarkUrgent{Chat: chat})
-	d.botAt(console.Place{Chat: chat})("!ticket", "A safeguarding contact or an admin will answer it.")
+	d.botAt(console.Conversation{Chat: chat})("!ticket", "A safeguarding contact or an admin will answer it.")
 }

@@ -78,7 +78,7 @@ func (d Domains) TicketAddress(number uint64) string {
 // DepartmentAddress returns a department's bare JID. It returns false if id collides with the
 // localpart of the bot, a chat, a slot or a ticket.
 func (d Domains) DepartmentAddress(id string) (string, bool) {
-	if chatTarget(id).Place != DepartmentPlace {
+	if chatTarget(id).Kind != DepartmentEntity {
 		return "", false
 	}
 	return id + "@" + d.Chat, true
@@ -87,27 +87,27 @@ func (d Domains) DepartmentAddress(id string) (string, bool) {
 // RoomAddress returns the bare JID of a department's room.
 func (d Domains) RoomAddress(department string) string { return department + "@" + d.Rooms }
 
-// Place is the kind of entity that a JID refers to.
-type Place uint8
+// EntityKind is the kind of entity that a JID refers to.
+type EntityKind uint8
 
 // The kinds of entity.
 const (
-	Elsewhere Place = iota // a foreign JID
-	ServerPlace
-	AccountPlace // Account is set
-	ChatDomain   // the chat domain itself
-	BotPlace
-	ChatPlace       // Chat is set
-	DepartmentPlace // Department is set; there may be no such department
-	RoomsPlace      // the MUC service or any JID in it
-	TicketPlace     // Ticket is set
-	UploadPlace     // the upload service
-	SlotEntity      // a chat slot; Line is set
+	Elsewhere EntityKind = iota // a foreign JID
+	ServerEntity
+	AccountEntity // Account is set
+	ChatDomain    // the chat domain itself
+	BotEntity
+	ChatEntity       // Chat is set
+	DepartmentEntity // Department is set; there may be no such department
+	RoomsEntity      // the MUC service or any JID in it
+	TicketEntity     // Ticket is set
+	UploadEntity     // the upload service
+	SlotEntity       // a chat slot; Line is set
 )
 
 // Target is the entity that a JID refers to.
 type Target struct {
-	Place      Place
+	Kind       EntityKind
 	Account    string
 	Chat       uint64
 	Department string
@@ -121,16 +121,16 @@ func (d Domains) Target(j jid.JID) Target {
 	switch j.Domainpart() {
 	case d.Staff:
 		if local == "" {
-			return Target{Place: ServerPlace}
+			return Target{Kind: ServerEntity}
 		}
-		return Target{Place: AccountPlace, Account: local}
+		return Target{Kind: AccountEntity, Account: local}
 	case d.Chat:
 		return chatTarget(local)
 	case d.Rooms:
-		return Target{Place: RoomsPlace}
+		return Target{Kind: RoomsEntity}
 	case d.Upload:
 		if local == "" {
-			return Target{Place: UploadPlace}
+			return Target{Kind: UploadEntity}
 		}
 	}
 
@@ -141,22 +141,22 @@ func (d Domains) Target(j jid.JID) Target {
 func chatTarget(local string) Target {
 	switch local {
 	case "":
-		return Target{Place: ChatDomain}
+		return Target{Kind: ChatDomain}
 	case botLocal:
-		return Target{Place: BotPlace}
+		return Target{Kind: BotEntity}
 	}
 
 	if n, ok := numberAfter(local, "c"); ok {
-		return Target{Place: ChatPlace, Chat: n}
+		return Target{Kind: ChatEntity, Chat: n}
 	}
 	if n, ok := numberAfter(local, "t"); ok {
-		return Target{Place: TicketPlace, Ticket: n}
+		return Target{Kind: TicketEntity, Ticket: n}
 	}
 	if n, ok := numberAfter(local, "line"); ok && n <= desk.ChatSlotCount {
-		return Target{Place: SlotEntity, Slot: n}
+		return Target{Kind: SlotEntity, Slot: n}
 	}
 
-	return Target{Place: DepartmentPlace, Department: local}
+	return Target{Kind: DepartmentEntity, Department: local}
 }
 
 // Conversation resolves the bare JID of a chat, slot or ticket. It returns the zero Target for any

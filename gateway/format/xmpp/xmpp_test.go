@@ -96,21 +96,21 @@ func TestTargets(t *testing.T) {
 	}
 
 	for address, want := range map[string]Target{
-		"desk.example":                        {Place: ServerPlace},
-		"ana@desk.example":                    {Place: AccountPlace, Account: "ana"},
-		"ANA@desk.example/pc":                 {Place: AccountPlace, Account: "ana"},
-		"chat.desk.example":                   {Place: ChatDomain},
-		"desk@chat.desk.example/x":            {Place: BotPlace},
-		"c42@chat.desk.example":               {Place: ChatPlace, Chat: 42},
-		"c42@chat.desk.example/patron":        {Place: ChatPlace, Chat: 42},
-		"t57@chat.desk.example/patron":        {Place: TicketPlace, Ticket: 57},
-		"t057@chat.desk.example":              {Place: DepartmentPlace, Department: "t057"},
-		"c042@chat.desk.example":              {Place: DepartmentPlace, Department: "c042"},
-		"c0@chat.desk.example":                {Place: DepartmentPlace, Department: "c0"},
-		"c9007199254740992@chat.desk.example": {Place: DepartmentPlace, Department: "c9007199254740992"},
-		"reference@chat.desk.example":         {Place: DepartmentPlace, Department: "reference"},
-		"reference@rooms.desk.example":        {Place: RoomsPlace},
-		"ana@example.org":                     {Place: Elsewhere},
+		"desk.example":                        {Kind: ServerEntity},
+		"ana@desk.example":                    {Kind: AccountEntity, Account: "ana"},
+		"ANA@desk.example/pc":                 {Kind: AccountEntity, Account: "ana"},
+		"chat.desk.example":                   {Kind: ChatDomain},
+		"desk@chat.desk.example/x":            {Kind: BotEntity},
+		"c42@chat.desk.example":               {Kind: ChatEntity, Chat: 42},
+		"c42@chat.desk.example/patron":        {Kind: ChatEntity, Chat: 42},
+		"t57@chat.desk.example/patron":        {Kind: TicketEntity, Ticket: 57},
+		"t057@chat.desk.example":              {Kind: DepartmentEntity, Department: "t057"},
+		"c042@chat.desk.example":              {Kind: DepartmentEntity, Department: "c042"},
+		"c0@chat.desk.example":                {Kind: DepartmentEntity, Department: "c0"},
+		"c9007199254740992@chat.desk.example": {Kind: DepartmentEntity, Department: "c9007199254740992"},
+		"reference@chat.desk.example":         {Kind: DepartmentEntity, Department: "reference"},
+		"reference@rooms.desk.example":        {Kind: RoomsEntity},
+		"ana@example.org":                     {Kind: Elsewhere},
 	} {
 		j, err := ParseJID(address)
 		if err != nil {

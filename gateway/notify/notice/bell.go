@@ -28,7 +28,7 @@ func (in *Inbox) text(e desk.Event) string {
 		return text
 	}
 
-	text, _ := console.EventOnPage(in.r, in.me, e)
+	text, _ := console.EventForWeb(in.r, in.me, e)
 	return text
 }
 
@@ -43,7 +43,7 @@ func (in *Inbox) Recalled(seqs []uint64) (events []desk.Event) {
 	assigned := map[uint64]bool{}
 	for _, seq := range slices.Backward(slices.Sorted(slices.Values(seqs))) {
 		e := in.r.OwnEvent(seq)
-		if e == nil || e.Kind == desk.DirectMessageSent || Waits(in.me, *e) {
+		if e == nil || e.Kind == desk.DirectMessageSent || WaitsForAccount(in.me, *e) {
 			continue
 		}
 
@@ -119,7 +119,7 @@ func (in *Inbox) mentionsMe(e desk.Event) bool {
 func (in *Inbox) isSideEffect(e desk.Event) bool {
 	if isSystemEntry(e) { // the account may have both tickets of an unmerge
 		return slices.ContainsFunc(in.sameAction(e), func(main desk.Event) bool {
-			return isChange(main, desk.ValueUnmerged) && Waits(in.me, main)
+			return isChange(main, desk.ValueUnmerged) && WaitsForAccount(in.me, main)
 		})
 	}
 
@@ -129,7 +129,7 @@ func (in *Inbox) isSideEffect(e desk.Event) bool {
 	}
 
 	return slices.ContainsFunc(in.sameAction(e), func(main desk.Event) bool {
-		if !in.accompanies(e, main) || in.pageOf(main.Ticket) != in.pageOf(e.Ticket) || !Waits(in.me, main) {
+		if !in.accompanies(e, main) || in.pageOf(main.Ticket) != in.pageOf(e.Ticket) || !WaitsForAccount(in.me, main) {
 			return false
 		}
 		if isColleagueEntry(e) { // it must not turn up as news when a later hand-over replaces this one

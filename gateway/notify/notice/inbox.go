@@ -109,7 +109,7 @@ func scopeOf(e desk.Event) desk.ReadScope {
 // of the account's events in that range. The result depends on no other records, so it can be cached.
 func (in *Inbox) Events(after uint64) (events []desk.Event) {
 	for e := range in.r.OwnEvents(after) {
-		if Waits(in.me, *e) {
+		if WaitsForAccount(in.me, *e) {
 			events = append(events, *e)
 		}
 	}

@@ -9,12 +9,12 @@ import (
 	"refdesk/gateway/console"
 )
 
-// Waits reports whether an event is a notification that waits for the account me while they are away.
+// WaitsForAccount reports whether an event is a notification that waits for the account me while they are away.
 // That is every event that names them, except the commentary on a running chat and what the desk
 // repeats by itself. It does not read the store. Direct messages outlast their events, and are
 // listed from their own records.
-func Waits(me string, e desk.Event) bool {
-	if !slices.Contains(e.Audience.Staff, me) || !console.MayTell(me, e) {
+func WaitsForAccount(me string, e desk.Event) bool {
+	if !slices.Contains(e.Audience.Staff, me) || !console.MayHaveEventText(me, e) {
 		return false
 	}
 
@@ -28,7 +28,7 @@ func Waits(me string, e desk.Event) bool {
 	case desk.TransferDeclined, desk.TransferLapsed:
 		return e.Staff == me
 	case desk.ChatReleased:
-		return e.To == me || console.LostOffline(me, e)
+		return e.To == me || console.ReleasedWhileOffline(me, e)
 	case desk.UrgencyChanged:
 		return e.To == me && e.Value == desk.HelpAnswered
 	case desk.ChatClosed, desk.WrapUpChanged, desk.EntryAdded:
@@ -55,12 +55,12 @@ func (in *Inbox) Matters(e desk.Event, now desk.Time) bool {
 		return false
 	}
 
-	_, hasText := console.EventOnPage(in.r, in.me, e)
+	_, hasText := console.EventForWeb(in.r, in.me, e)
 	return hasText
 }
 
 func (in *Inbox) trueOfChat(e desk.Event) bool {
-	lost := e.Kind == desk.ChatClaimed || console.LostOffline(in.me, e)
+	lost := e.Kind == desk.ChatClaimed || console.ReleasedWhileOffline(in.me, e)
 	chat, err := in.r.Chat(e.Chat)
 	if err != nil {
 		return lost // its text has only the chat's number

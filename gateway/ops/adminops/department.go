@@ -191,7 +191,7 @@ func (m Manager) SetDepartment(ctx context.Context, d desk.Department, special *
 // typed exactly.
 func normalizeZone(input string) string {
 	input = cmp.Or(strings.Join(strings.Fields(input), "_"), "UTC")
-	titleCase := zoneWord.ReplaceAllStringFunc(strings.ToLower(input), wording.Capital)
+	titleCase := zoneWord.ReplaceAllStringFunc(strings.ToLower(input), wording.Capitalize)
 	for _, name := range []string{input, titleCase, strings.ToUpper(input)} {
 		if _, err := time.LoadLocation(name); err == nil {
 			return name

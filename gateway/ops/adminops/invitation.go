@@ -99,7 +99,7 @@ func linkEmail(kind desk.OneTimeLinkKind, p *desk.Staff, library, link string, t
 		n.Text = "Hello " + p.Name + ",\n\n" +
 			"Someone, hopefully you, has asked for a new password for your help desk account " + p.Account +
 			" at " + library + ".\n\n" +
-			"Choose it on this page. The link works once, and is valid for " + wording.InWords(ttl) + ":\n\n" +
+			"Choose it on this page. The link works once, and is valid for " + wording.DurationInWords(ttl) + ":\n\n" +
 			link + "\n\n" +
 			"If it wasn't you, you can ignore this email: your password stays the same.\n" + noReplyWarning
 		return n
@@ -109,7 +109,7 @@ func linkEmail(kind desk.OneTimeLinkKind, p *desk.Staff, library, link string, t
 	n.Text = "Hello " + p.Name + ",\n\n" +
 		"You have been added to the help desk staff at " + library + ".\n\n" +
 		"Set up your sign-in on this page. Then you can start right away, in your browser or in your own XMPP client. " +
-		"The link works once, and is valid for " + wording.InWords(ttl) + ":\n\n" + link + "\n\n" +
+		"The link works once, and is valid for " + wording.DurationInWords(ttl) + ":\n\n" + link + "\n\n" +
 		"Your username is " + p.Account +
 		". This email contains no password, and we will never ask you for one by email.\n" + noReplyWarning
 	return n

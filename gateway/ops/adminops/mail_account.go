@@ -110,7 +110,7 @@ type userFacingError interface {
 // ValidationError. Other errors are returned unchanged.
 func ExplainMail(err error) error {
 	if userErr, ok := errors.AsType[userFacingError](err); ok {
-		return invalid("client", wording.Capital(userErr.Reason())+".")
+		return invalid("client", wording.Capitalize(userErr.Reason())+".")
 	}
 	if errors.Is(err, &desk.Error{Code: desk.NotFound, Field: desk.FieldAccount}) {
 		return &ValidationError{desk.NotFound, "mail_account", "There is no such mail account."}

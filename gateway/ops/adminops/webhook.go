@@ -42,7 +42,7 @@ func (m Manager) AddWebhook(ctx context.Context, service Webhooks, x desk.NewWeb
 
 	id, secret, err = service.AddWebhook(ctx, m.Actor, x)
 	if userErr, ok := errors.AsType[userFacingError](err); ok {
-		return "", "", invalid("url", wording.Capital(userErr.Reason())+".")
+		return "", "", invalid("url", wording.Capitalize(userErr.Reason())+".")
 	}
 
 	switch {

@@ -29,7 +29,7 @@ func AnnouncedFile(text string) string {
 		words := tokenRE.FindAllString(strings.ReplaceAll(strings.ToLower(sentence), "’", "'"), -1)
 		for i, word := range words {
 			if announces := fileWords[word]; announces != nil && announces(phraseAt(words, i, hasLink)) {
-				return wording.Cut(wording.OneLine(sentence), maxPassage)
+				return wording.Truncate(wording.OneLine(sentence), maxPassage)
 			}
 		}
 	}

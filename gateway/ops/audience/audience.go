@@ -71,5 +71,5 @@ func nameWords(name string) []string {
 
 func passage(text string) string {
 	line, _, _ := strings.Cut(text, "\n")
-	return wording.Cut(wording.OneLine(line), maxPassage)
+	return wording.Truncate(wording.OneLine(line), maxPassage)
 }

@@ -8,15 +8,15 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// Doubts are the reasons to ask the author before a reply is sent.
-type Doubts struct {
+// ConfirmationReasons are the reasons to ask the author before a reply is sent.
+type ConfirmationReasons struct {
 	Passage      string // seems meant for colleagues
 	File         string // announces a file, but the reply has none
 	Placeholders string // lists those that are not filled in
 }
 
 // Question returns the clause that asks the author about all of them, or "" if there are none.
-func (d Doubts) Question() string {
+func (d ConfirmationReasons) Question() string {
 	var parts []string
 	if d.Passage != "" {
 		parts = append(parts, "is “"+d.Passage+"” for a colleague?")
@@ -33,7 +33,7 @@ func (d Doubts) Question() string {
 	}
 
 	for i := 1; i < len(parts); i++ {
-		parts[i] = wording.Capital(parts[i])
+		parts[i] = wording.Capitalize(parts[i])
 	}
 	return strings.Join(parts, " ")
 }

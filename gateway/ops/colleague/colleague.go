@@ -13,24 +13,24 @@ import (
 	"refdesk/cluster/lib/textutil"
 )
 
-// Quality is how well a name matches. A better match hides all worse ones.
-type Quality uint8
+// MatchQuality is how well a name matches. A better match hides all worse ones.
+type MatchQuality uint8
 
 // The qualities, from worst to best. All of them ignore case.
 const (
-	None       Quality = iota
-	Words              // the starts of any words of a name, such as the surname
-	Prefix             // the start of the username or of a name
-	Unaccented         // like Name or Username, if accents are ignored
-	Name               // the full, first or public name
+	None       MatchQuality = iota
+	Words                   // the starts of any words of a name, such as the surname
+	Prefix                  // the start of the username or of a name
+	Unaccented              // like Name or Username, if accents are ignored
+	Name                    // the full, first or public name
 	Username
 )
 
 // Whole reports whether a name was typed in full.
-func (q Quality) Whole() bool { return q >= Unaccented }
+func (q MatchQuality) Whole() bool { return q >= Unaccented }
 
 // Match returns the enabled staff who match a typed name best. More than one means that it is ambiguous.
-func Match(typed string, staff []*desk.Staff) (found []*desk.Staff, best Quality) {
+func Match(typed string, staff []*desk.Staff) (found []*desk.Staff, best MatchQuality) {
 	name := newSpelling(typed)
 	if name.unaccented == "" {
 		return nil, None
@@ -56,7 +56,7 @@ func newSpelling(name string) spelling {
 	return spelling{exact: strings.ToLower(norm.NFC.String(name)), unaccented: textutil.Fold(name)}
 }
 
-func (s spelling) quality(p *desk.Staff) (best Quality) {
+func (s spelling) quality(p *desk.Staff) (best MatchQuality) {
 	if p.Disabled {
 		return None
 	}

@@ -26,7 +26,7 @@ import (
 // first desk.MaxText characters.
 func InText(text string) bool {
 	p := loadPatterns()
-	text = wording.Cut(text, desk.MaxText)
+	text = wording.Truncate(text, desk.MaxText)
 	words := normalize(text)
 	hasQuotation := strings.ContainsAny(text, openingQuotes) && quotationRE.MatchString(text)
 	if hasQuotation && p.titleCues.match(words) { // the quotation is probably a title

@@ -255,7 +255,7 @@ func (x *index) scoreTypos(scores []uint8, word string) {
 
 	query := []rune(word)
 	for i, w := range x.words {
-		if d := len(w) - len(word); d <= 4 && d >= -4 && wording.OneTypo(query, []rune(w)) {
+		if d := len(w) - len(word); d <= 4 && d >= -4 && wording.DiffersByOneTypo(query, []rune(w)) {
 			x.scoreWord(scores, i, typoScore)
 		}
 	}

@@ -140,7 +140,7 @@ func Find(note string, staff []*desk.Staff) (found []*desk.Staff, warnings []str
 
 		switch {
 		case len(named) == 0:
-			unknown = append(unknown, "@"+wording.Cut(name, 40))
+			unknown = append(unknown, "@"+wording.Truncate(name, 40))
 		case len(named) > 1:
 			warnings = append(warnings, fmt.Sprintf(
 				"@%s matches several colleagues, so none was notified. Use a username, such as @%s.",
@@ -151,7 +151,7 @@ func Find(note string, staff []*desk.Staff) (found []*desk.Staff, warnings []str
 	}
 
 	if len(unknown) > 0 {
-		warnings = append(warnings, "No colleague is called "+wording.Either(unknown)+". To notify one, use their first name or username.")
+		warnings = append(warnings, "No colleague is called "+wording.ListWithOr(unknown)+". To notify one, use their first name or username.")
 	}
 	return found, warnings
 }

@@ -98,7 +98,7 @@ func fieldHeading(label string) string {
 	if label == desk.ReadScale().Title() {
 		return "By " + label
 	}
-	return wording.Capital(label)
+	return wording.Capitalize(label)
 }
 
 // describeReadLevels adds a short description to each level of the READ scale.

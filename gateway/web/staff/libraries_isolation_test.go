@@ -230,8 +230,8 @@ func (c *consortium) pagesOf(account, method string) string {
 // commands lists the commands that anybody is offered anywhere.
 func (c *consortium) commands() (names []string) {
 	for _, account := range []string{"nora", "nils", "sue"} {
-		for _, place := range []console.Place{{}, {Chat: c.chat}, {Chat: c.urgent}, {Ticket: c.ticket}} {
-			for _, x := range c.console.Commands(c.T.Context(), desk.StaffActor(account, ""), place) {
+		for _, conversation := range []console.Conversation{{}, {Chat: c.chat}, {Chat: c.urgent}, {Ticket: c.ticket}} {
+			for _, x := range c.console.Commands(c.T.Context(), desk.StaffActor(account, ""), conversation) {
 				names = append(names, x.Name)
 			}
 		}

@@ -83,11 +83,11 @@ func (h chatHours) weekdays(week []desk.OpeningSpan) (rows []ui.HoursRow) {
 
 		times := h.format(hours)
 		if last := len(rows) - 1; last >= 0 && slices.Equal(rows[last].Times, times) {
-			rows[last].Days = wording.Capital(h.frame.T.Fill("centre.days", "first", first, "last", name))
+			rows[last].Days = wording.Capitalize(h.frame.T.Fill("centre.days", "first", first, "last", name))
 			continue
 		}
 		first = name
-		rows = append(rows, ui.HoursRow{Days: wording.Capital(name), Times: times})
+		rows = append(rows, ui.HoursRow{Days: wording.Capitalize(name), Times: times})
 	}
 	return rows
 }

@@ -15,9 +15,9 @@ import (
 	"refdesk/gateway/format/xmpp/element"
 )
 
-// Examine makes a test connection and returns warnings about the server's configuration. An error
+// TestConnection makes a test connection and returns warnings about the server's configuration. An error
 // means that no link is possible. The test may disconnect an existing link.
-func Examine(ctx context.Context, cfg Config) (warnings []string, err error) {
+func TestConnection(ctx context.Context, cfg Config) (warnings []string, err error) {
 	c, err := dial(ctx, cfg)
 	if err != nil {
 		return nil, err

@@ -52,10 +52,10 @@ func examine(t *testing.T, lib *xmpptest.Library, lacks ...string) {
 	}
 }
 
-// examined is Examine, asked again while the server is too slow to answer, as on a busy machine.
+// examined is TestConnection, asked again while the server is too slow to answer, as on a busy machine.
 func examined(t *testing.T, c component.Config) (lacks []string, err error) {
 	_ = testenv.Poll(func() error { // the last error is returned
-		lacks, err = component.Examine(t.Context(), c)
+		lacks, err = component.TestConnection(t.Context(), c)
 		if err != nil && strings.Contains(err.Error(), "i/o timeout") {
 			return err
 		}

@@ -55,7 +55,7 @@ func (t *term) unlinkedText() string {
 
 	whom := "an admin"
 	if len(admins) > 0 {
-		whom = wording.Either(admins)
+		whom = wording.ListWithOr(admins)
 	}
 	return "You can’t get chats here yet. Please ask " + whom + " to link your account: your JID is listed on the Staff page."
 }

@@ -150,7 +150,7 @@ func (m *member) archivedMessage(r desk.Reader, e desk.Event, chat string) (*ele
 	}
 
 	_, text, err := m.introduction(r, e, "", e.At)
-	return m.r.message(chat, me, eventID(e.Seq), console.Mark+text), err
+	return m.r.message(chat, me, eventID(e.Seq), console.DeskPrefix+text), err
 }
 
 // archivedChange rebuilds the correction or retraction of a chat message. A client that already has

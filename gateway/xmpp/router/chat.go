@@ -120,8 +120,8 @@ func (m *member) chatClaimed(ctx context.Context, e desk.Event, to recipients) {
 		m.announce(ctx, e, to)
 	}
 
-	name, _ := get(ctx, m, func(r desk.Reader) string { return console.Names(r)(e.Staff) })
-	m.correctRing(e.Chat, console.Taken(e.Chat, cmp.Or(name, e.Staff)))
+	name, _ := get(ctx, m, func(r desk.Reader) string { return console.PublicNames(r)(e.Staff) })
+	m.correctRing(e.Chat, console.RingClaimedText(e.Chat, cmp.Or(name, e.Staff)))
 }
 
 // introduceChat sends the chat's introduction (patron, question and recent messages) from the
@@ -140,7 +140,7 @@ func (m *member) introduceChat(ctx context.Context, e desk.Event, to recipients)
 		}
 
 		to.noStore = chat.NoStore
-		if left := console.LeftText(r, chat); left != "" {
+		if left := console.PatronLeftText(r, chat); left != "" {
 			text += "\n" + left
 		}
 		if offer := console.EmailOffer(r, chat); offer != "" {
@@ -163,7 +163,7 @@ func (m *member) introduceChat(ctx context.Context, e desk.Event, to recipients)
 	m.refreshChat(ctx, e.Chat) // the roster push must precede the first message
 	to.slot = slot
 	from := m.chatAddress(ctx, e.Chat, e.Seq)
-	text = console.Mark + text
+	text = console.DeskPrefix + text
 	m.deliverSplit(to, e, from, id, text, m.splitIntroduction(ctx, from, id, text))
 	for _, c := range to.clients {
 		c.skipHistoryOffer(e.Chat)

@@ -187,6 +187,6 @@ type sentMessage struct {
 type commandSession struct {
 	id    string // its sessionid
 	name  string
-	place console.Place
+	place console.Conversation
 	at    time.Time
 }

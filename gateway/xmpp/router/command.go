@@ -78,10 +78,10 @@ func (q request) beginCommand(ctx context.Context, node string) {
 // submitCommand runs a command with the completed form.
 func (q request) submitCommand(ctx context.Context, f commandSession) {
 	values := formValues(q.query.Child(xmpp.NSForm, "x"))
-	a, _, ok := q.runConsole(ctx, q.iq, f.place, q.num, func(in console.Input) (console.Answer, error) {
+	a, _, ok := q.runConsole(ctx, q.iq, f.place, q.num, func(in console.Input) (console.Response, error) {
 		a, err := q.r.console.Submit(ctx, in, f.name, values)
 		if desk.IsNotFound(err) {
-			return console.Answer{Text: "Not done: that command isn't available here right now."}, nil
+			return console.Response{Text: "Not done: that command isn't available here right now."}, nil
 		}
 		return a, err
 	})

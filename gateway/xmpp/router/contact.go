@@ -107,7 +107,7 @@ func chatName(r desk.Reader, chat *desk.Chat, account string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return console.RosterName(chat, d, account, console.Names(r)), nil
+	return console.RosterName(chat, d, account, console.PublicNames(r)), nil
 }
 
 // isParticipant reports whether an account owns, has joined or is watching a chat.

@@ -58,7 +58,7 @@ func (c *client) wrote(chat uint64, id string) bool {
 // changeMessage corrects or retracts a line that the client has sent to a patron, or added to a draft.
 func (c *client) changeMessage(ctx context.Context, el *element.Element, at xmpp.Target, from, id, kind string, num uint32) {
 	guard := c.newSlotGuard(at.Slot)
-	a, _, ok := c.runConsole(ctx, el, placeOf(at), num, func(in console.Input) (console.Answer, error) {
+	a, _, ok := c.runConsole(ctx, el, placeOf(at), num, func(in console.Input) (console.Response, error) {
 		in.Slot = at.Slot
 		in.Saw = guard.saw
 		in.Wrote = c.wrote
@@ -135,7 +135,7 @@ func (m *member) correctIntroductions(ctx context.Context, e desk.Event, to reci
 			return text, err
 		})
 		if ok {
-			m.replaceIntroduction(ctx, to, e, m.chatAddress(ctx, e.Chat, intro.Seq), eventID(intro.Seq), console.Mark+text)
+			m.replaceIntroduction(ctx, to, e, m.chatAddress(ctx, e.Chat, intro.Seq), eventID(intro.Seq), console.DeskPrefix+text)
 		}
 	}
 }

@@ -105,11 +105,11 @@ func ephemeral(msg *element.Element) *element.Element {
 	return msg.Add(xmpp.Hint("no-store"), xmpp.Hint("no-permanent-store"))
 }
 
-// markSystem prefixes a system message with console.Mark if the patron's messages come from the
+// markSystem prefixes a system message with console.DeskPrefix if the patron's messages come from the
 // same JID.
 func (r *Router) markSystem(from, text string) string {
 	if text != "" && r.domains.IsConversation(from) {
-		return console.Mark + text
+		return console.DeskPrefix + text
 	}
 	return text
 }
@@ -126,12 +126,12 @@ func newStanzaID() string { return strings.ToLower(rand.Text()[:12]) }
 // from the bot.
 func (m *member) announce(ctx context.Context, e desk.Event, to recipients) {
 	// Record the loss before rendering the text, so that any advice in it can be corrected later.
-	if console.LostOffline(m.account, e) {
+	if console.ReleasedWhileOffline(m.account, e) {
 		m.noteLost(ctx, e)
 	}
 
 	text, from := m.eventText(ctx, e)
-	if console.LostOffline(m.account, e) || (to.delayed && takesOver(e, m.account)) {
+	if console.ReleasedWhileOffline(m.account, e) || (to.delayed && takesOver(e, m.account)) {
 		from = m.chatAddress(ctx, e.Chat, e.Seq) // the former owner still has that window open
 	}
 
@@ -182,13 +182,13 @@ func (m *member) eventText(ctx context.Context, e desk.Event) (text, from string
 
 			// These events also go to staff who may not read the chat.
 			chatOptional := e.Ticket != 0 || e.Kind == desk.UrgencyChanged ||
-				console.LostOffline(m.account, e) || takesOver(e, m.account)
+				console.ReleasedWhileOffline(m.account, e) || takesOver(e, m.account)
 			if err != nil && (!chatOptional || !desk.IsNotFound(err)) {
 				return "", err
 			}
 		}
 
-		text, _ := console.EventLine(r, m.account, e)
+		text, _ := console.EventForXMPP(r, m.account, e)
 		return text, nil
 	})
 

@@ -21,14 +21,14 @@ import (
 func (r *Router) Features() []*element.Element { return []*element.Element{r.entities.server.caps} }
 
 func (q request) entityInfo() entityInfo {
-	switch q.target.Place {
-	case xmpp.ServerPlace:
+	switch q.target.Kind {
+	case xmpp.ServerEntity:
 		return q.r.entities.server
-	case xmpp.AccountPlace:
+	case xmpp.AccountEntity:
 		return q.r.entities.account
-	case xmpp.ChatPlace, xmpp.SlotEntity, xmpp.TicketPlace:
+	case xmpp.ChatEntity, xmpp.SlotEntity, xmpp.TicketEntity:
 		return q.r.entities.chat
-	case xmpp.UploadPlace:
+	case xmpp.UploadEntity:
 		return q.r.entities.upload
 	}
 	return q.r.entities.bot
@@ -66,19 +66,19 @@ func discoItems(ctx context.Context, q request) {
 	bot := xmpp.NewItem(q.r.domains.Bot(), "Desk")
 	var list []items.Item
 	switch {
-	case node == xmpp.NSCommands && q.target.Place != xmpp.AccountPlace:
+	case node == xmpp.NSCommands && q.target.Kind != xmpp.AccountEntity:
 		for _, info := range q.r.console.Commands(ctx, q.actor, placeOf(q.target)) {
 			item := xmpp.NewItem(q.iq.Attr("to"), info.Label)
 			item.Node = info.Name
 			list = append(list, item)
 		}
 	case node != "":
-	case q.target.Place == xmpp.ServerPlace:
+	case q.target.Kind == xmpp.ServerEntity:
 		list = []items.Item{xmpp.NewItem(q.r.domains.Chat, "Chats"), bot, xmpp.NewItem(q.r.domains.Rooms, "Rooms")}
 		if q.r.cfg.Files != nil {
 			list = append(list, xmpp.NewItem(q.r.domains.Upload, "Files"))
 		}
-	case q.target.Place == xmpp.ChatDomain:
+	case q.target.Kind == xmpp.ChatDomain:
 		q.m.await(ctx, func(work context.Context) { // only jobs may read m.tickets
 			list = []items.Item{bot}
 			contacts, _ := read(work, q.m, q.m.conversations)

@@ -66,7 +66,7 @@ func disableEncryptionHelp(resource string) string {
 // asksForDeskKeys reports whether q requests the OMEMO keys of the bot, a chat or another of the
 // desk's own contacts.
 func (q request) asksForDeskKeys() bool {
-	if !q.query.Is(xmpp.NSPubSub, "pubsub") || q.target.Place == xmpp.AccountPlace {
+	if !q.query.Is(xmpp.NSPubSub, "pubsub") || q.target.Kind == xmpp.AccountEntity {
 		return false
 	}
 	node := q.query.First().Attr("node")

@@ -76,7 +76,7 @@ func (m *member) handle(ctx context.Context, e desk.Event) {
 	case desk.SlotModeChanged:
 		m.slotModeChanged(ctx, e)
 	case desk.ChatMissed, desk.ChatClosed: // an abandoned chat ends as closed if it was answered earlier
-		m.correctRing(e.Chat, console.GaveUp(e.Chat))
+		m.correctRing(e.Chat, console.RingMissedText(e.Chat))
 		m.correctLost(ctx, e)
 		m.announce(ctx, e, m.live())
 	case desk.StaffJoined:

@@ -45,7 +45,7 @@ func (m *member) ringHelpCalls(ctx context.Context, c *client) {
 	m.view(ctx, func(r desk.Reader) error {
 		open, err := r.HelpCalls(m.r.now())
 		for _, x := range open {
-			c.ring(c.s.Bare(), x.Chat, "ring-"+newStanzaID(), console.CallLine(r, x))
+			c.ring(c.s.Bare(), x.Chat, "ring-"+newStanzaID(), console.HelpCallWithCommand(r, x))
 		}
 		return err
 	})

@@ -64,7 +64,7 @@ var iqRoutes = []iqRoute{
 // handleIQ handles an IQ from a client.
 func (c *client) handleIQ(ctx context.Context, el *element.Element, j jid.JID, num uint32) {
 	target := c.r.domains.Target(j)
-	if target.Place == xmpp.AccountPlace && j.Resourcepart() != "" {
+	if target.Kind == xmpp.AccountEntity && j.Resourcepart() != "" {
 		c.routeIQ(ctx, el, j)
 		return
 	}
@@ -78,7 +78,7 @@ func (c *client) handleIQ(ctx context.Context, el *element.Element, j jid.JID, n
 		return
 	}
 
-	if target.Place == xmpp.RoomsPlace {
+	if target.Kind == xmpp.RoomsEntity {
 		c.r.rooms.IQ(ctx, c.roomClient(desk.IdempotencyKey{}), el, j)
 		return
 	}
@@ -108,27 +108,27 @@ func (c *client) handleIQ(ctx context.Context, el *element.Element, j jid.JID, n
 
 // entity returns the kind of entity at t, or 0 if there is none that the client may see.
 func (c *client) entity(ctx context.Context, t xmpp.Target) xmpp.Entity {
-	switch t.Place {
-	case xmpp.ServerPlace:
+	switch t.Kind {
+	case xmpp.ServerEntity:
 		return xmpp.OnServer
-	case xmpp.ChatDomain, xmpp.BotPlace:
+	case xmpp.ChatDomain, xmpp.BotEntity:
 		return xmpp.OnBot
-	case xmpp.DepartmentPlace:
+	case xmpp.DepartmentEntity:
 		if _, ok := c.r.departmentsByID()[t.Department]; ok {
 			return xmpp.OnBot
 		}
-	case xmpp.UploadPlace:
+	case xmpp.UploadEntity:
 		if c.r.cfg.Files != nil {
 			return xmpp.OnUpload
 		}
-	case xmpp.AccountPlace:
+	case xmpp.AccountEntity:
 		if t.Account == c.m.account {
 			return xmpp.OnAccount
 		}
 		if _, ok := read(ctx, c.m, func(r desk.Reader) (*desk.Staff, error) { return r.StaffMember(t.Account) }); ok {
 			return xmpp.OnBot // colleagues' bare JIDs support the same queries as the bot
 		}
-	case xmpp.ChatPlace:
+	case xmpp.ChatEntity:
 		if _, ok := read(ctx, c.m, func(r desk.Reader) (*desk.Chat, error) { return r.Chat(t.Chat) }); ok {
 			return xmpp.OnChat
 		}
@@ -136,7 +136,7 @@ func (c *client) entity(ctx context.Context, t xmpp.Target) xmpp.Entity {
 		if lines, _ := get(ctx, c.m, desk.Reader.ChatSlots); lines != nil {
 			return xmpp.OnChat
 		}
-	case xmpp.TicketPlace:
+	case xmpp.TicketEntity:
 		if _, ok := read(ctx, c.m, func(r desk.Reader) (*desk.Ticket, error) { return r.Ticket(t.Ticket) }); ok {
 			return xmpp.OnChat
 		}
@@ -145,10 +145,10 @@ func (c *client) entity(ctx context.Context, t xmpp.Target) xmpp.Entity {
 }
 
 func notFoundCondition(t xmpp.Target) stanza.Condition {
-	switch t.Place {
+	switch t.Kind {
 	case xmpp.Elsewhere:
 		return stanza.RemoteServerNotFound
-	case xmpp.AccountPlace:
+	case xmpp.AccountEntity:
 		return stanza.ServiceUnavailable // RFC 6121 §8.5.1: don't reveal whether the account exists
 	}
 	return stanza.ItemNotFound

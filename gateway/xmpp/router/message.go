@@ -20,7 +20,7 @@ import (
 // handleMessage handles a message from a client.
 func (c *client) handleMessage(ctx context.Context, el *element.Element, j jid.JID, num uint32) {
 	target := c.r.domains.Target(j)
-	if el.Attr("type") == xmpp.TypeError && target.Place != xmpp.AccountPlace {
+	if el.Attr("type") == xmpp.TypeError && target.Kind != xmpp.AccountEntity {
 		return
 	}
 
@@ -32,15 +32,15 @@ func (c *client) handleMessage(ctx context.Context, el *element.Element, j jid.J
 		return
 	}
 
-	switch target.Place {
-	case xmpp.BotPlace, xmpp.ChatDomain, xmpp.ServerPlace, xmpp.DepartmentPlace,
-		xmpp.ChatPlace, xmpp.SlotEntity, xmpp.TicketPlace:
+	switch target.Kind {
+	case xmpp.BotEntity, xmpp.ChatDomain, xmpp.ServerEntity, xmpp.DepartmentEntity,
+		xmpp.ChatEntity, xmpp.SlotEntity, xmpp.TicketEntity:
 		c.messageToDesk(ctx, el, target, j.Bare().String(), num)
-	case xmpp.AccountPlace:
+	case xmpp.AccountEntity:
 		c.messageToColleague(ctx, el, j, num)
-	case xmpp.RoomsPlace:
+	case xmpp.RoomsEntity:
 		c.messageToRoom(ctx, el, j, num)
-	case xmpp.UploadPlace:
+	case xmpp.UploadEntity:
 		c.bounce(el, stanza.ServiceUnavailable, "send files to the chat's own JID")
 	default:
 		c.bounce(el, stanza.RemoteServerNotFound, "this desk does not federate with other servers")
@@ -48,7 +48,9 @@ func (c *client) handleMessage(ctx context.Context, el *element.Element, j jid.J
 }
 
 // placeOf converts a JID's target to the console's chat or ticket context.
-func placeOf(at xmpp.Target) console.Place { return console.Place{Chat: at.Chat, Ticket: at.Ticket} }
+func placeOf(at xmpp.Target) console.Conversation {
+	return console.Conversation{Chat: at.Chat, Ticket: at.Ticket}
+}
 
 // messageToDesk passes a message for the bot, a chat, a slot or a ticket to the console.
 func (c *client) messageToDesk(ctx context.Context, el *element.Element, at xmpp.Target, from string, num uint32) {
@@ -66,10 +68,10 @@ func (c *client) messageToDesk(ctx context.Context, el *element.Element, at xmpp
 	if why := unsupportedChange(el); why != "" {
 		c.fail(el, stanza.FeatureNotImplemented, why)
 		text := "Not changed: " + why + "."
-		if at.Place == xmpp.BotPlace { // such as a reaction to a ring
-			var steps []console.Step
+		if at.Kind == xmpp.BotEntity { // such as a reaction to a ring
+			var steps []console.NextStep
 			if _, kind := xmpp.ChangedMessage(el); kind != "" {
-				steps = append(steps, console.Step{Label: "Remove a note", Command: "!redact NUMBER"})
+				steps = append(steps, console.NextStep{Label: "Remove a note", Command: "!redact NUMBER"})
 			}
 			if a, err := c.r.console.Advise(ctx, c.actor, text, steps...); err == nil {
 				text = a.Written()
@@ -91,11 +93,11 @@ func (c *client) messageToDesk(ctx context.Context, el *element.Element, at xmpp
 	pasted := c.inPaste(ctx, from, body)
 	defer c.finishedLine()
 
-	if at.Place == xmpp.BotPlace || console.StartsCommand(body) {
+	if at.Kind == xmpp.BotEntity || console.StartsCommand(body) {
 		c.rememberResponse(outcomeUnknown) // in case the session ends first
 	}
 
-	a, notified, ok := c.runConsole(ctx, el, placeOf(at), num, func(in console.Input) (console.Answer, error) {
+	a, notified, ok := c.runConsole(ctx, el, placeOf(at), num, func(in console.Input) (console.Response, error) {
 		in.Slot = at.Slot
 		in.Saw = guard.saw
 		in.Resend = resendID(el, from, body)
@@ -120,7 +122,7 @@ func (c *client) messageToDesk(ctx context.Context, el *element.Element, at xmpp
 }
 
 // answerMessage sends the console's response to the sender of el.
-func (c *client) answerMessage(el *element.Element, from string, a console.Answer, guard *slotGuard) {
+func (c *client) answerMessage(el *element.Element, from string, a console.Response, guard *slotGuard) {
 	c.rememberAnswer(el, a)
 	if a.Refused != nil && a.Command == "" {
 		c.fail(el, errorCondition(a.Refused), a.Written())
@@ -138,17 +140,17 @@ func (c *client) answerMessage(el *element.Element, from string, a console.Answe
 // runConsole calls run until the outcome is known, and opens the ticket that the response names, if
 // any. See retry for notified and ok.
 func (c *client) runConsole(
-	ctx context.Context, el *element.Element, place console.Place, num uint32,
-	run func(console.Input) (console.Answer, error),
-) (a console.Answer, notified, ok bool) {
+	ctx context.Context, el *element.Element, conversation console.Conversation, num uint32,
+	run func(console.Input) (console.Response, error),
+) (a console.Response, notified, ok bool) {
 	in := console.Input{
-		Actor:  c.actor,
-		Key:    c.key(num),
-		Place:  place,
-		ID:     messageID(el),
-		Got:    c.delivered.get,
-		Typing: c.r.typing.active,
-		Rooms:  c.roomAddresses(ctx),
+		Actor:        c.actor,
+		Key:          c.key(num),
+		Conversation: conversation,
+		ID:           messageID(el),
+		Got:          c.delivered.get,
+		Typing:       c.r.typing.active,
+		Rooms:        c.roomAddresses(ctx),
 	}
 
 	if at, ok := xmpp.ReadDelay(el); ok {
@@ -160,7 +162,7 @@ func (c *client) runConsole(
 		return err
 	})
 	if ok {
-		c.endDrafting(ctx, el, place.Ticket, a)
+		c.endDrafting(ctx, el, conversation.Ticket, a)
 		c.sendNotice(c.r.domains.Bot(), a.BotWarning)
 	}
 	if ok && a.Open != 0 {
@@ -175,7 +177,7 @@ func (c *client) runConsole(
 
 // endDrafting ends the typing state in a ticket once the typed message el has been handled. That state
 // keeps an empty draft, and !send would later be held for everything that has arrived since.
-func (c *client) endDrafting(ctx context.Context, el *element.Element, ticket uint64, a console.Answer) {
+func (c *client) endDrafting(ctx context.Context, el *element.Element, ticket uint64, a console.Response) {
 	_, change := xmpp.ChangedMessage(el)
 	typed := el.Local == "message" && change != xmpp.NSRetract
 	if !typed || ticket == 0 || ticket != c.draftingTicket {

@@ -478,7 +478,7 @@ func TestLostChatNotice(t *testing.T) {
 					got = append(got, el.Attr("from")+": "+body)
 				}
 
-				if diff := cmp.Diff([]string{window + ": " + console.Mark + c.want}, got); diff != "" {
+				if diff := cmp.Diff([]string{window + ": " + console.DeskPrefix + c.want}, got); diff != "" {
 					t.Errorf("(-want +got):\n%s", diff)
 				}
 			})

@@ -170,7 +170,7 @@ func getNode(ctx context.Context, q request) {
 	query := q.query.First()
 	node := query.Attr("node")
 	switch {
-	case q.target.Place != xmpp.AccountPlace || !query.Is(xmpp.NSPubSub, "items"):
+	case q.target.Kind != xmpp.AccountEntity || !query.Is(xmpp.NSPubSub, "items"):
 		q.fail(q.iq, stanza.FeatureNotImplemented, "")
 		return
 	case q.target.Account != q.m.account && !isPublicNode(node):

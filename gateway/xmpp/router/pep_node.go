@@ -90,7 +90,7 @@ func (q request) setSubscription(ctx context.Context, action *element.Element) {
 	case err != nil || subscriber.Bare().String() != q.s.Bare():
 		q.failPubSub(stanza.BadRequest, "invalid-jid", "you can only subscribe your own JID")
 		return
-	case q.target.Place != xmpp.AccountPlace || !readable:
+	case q.target.Kind != xmpp.AccountEntity || !readable:
 		q.fail(q.iq, stanza.ItemNotFound, "")
 		return
 	}

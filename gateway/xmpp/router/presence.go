@@ -166,9 +166,9 @@ func (c *client) directedPresence(ctx context.Context, el *element.Element, kind
 	}
 
 	target := c.r.domains.Target(j)
-	place := target.Place
+	place := target.Kind
 	switch {
-	case place == xmpp.RoomsPlace:
+	case place == xmpp.RoomsEntity:
 		c.r.rooms.Presence(ctx, c.roomClient(desk.IdempotencyKey{}), el, j)
 		return
 	case place == xmpp.Elsewhere:

@@ -100,8 +100,8 @@ func (q request) store(ctx context.Context, key desk.IdempotencyKey, cmd *desk.S
 // getVCard answers with the vCard of an account, of the bot, or of a patron (XEP-0054).
 func getVCard(ctx context.Context, q request) {
 	card := element.New(xmpp.NSVCard, "vCard")
-	switch q.target.Place {
-	case xmpp.AccountPlace:
+	switch q.target.Kind {
+	case xmpp.AccountEntity:
 		if saved := q.loadElement(ctx, q.target.Account, xmpp.NSVCard, "card"); saved != nil {
 			card = saved
 			break
@@ -113,10 +113,10 @@ func getVCard(ctx context.Context, q request) {
 		if ok {
 			card.Add(element.Text(xmpp.NSVCard, "FN", p.Name), element.Text(xmpp.NSVCard, "NICKNAME", p.PublicName))
 		}
-	case xmpp.ChatPlace, xmpp.SlotEntity, xmpp.TicketPlace:
+	case xmpp.ChatEntity, xmpp.SlotEntity, xmpp.TicketEntity:
 		name, _ := read(ctx, q.m, q.patronName)
 		card.Add(element.Text(xmpp.NSVCard, "FN", name))
-	case xmpp.ServerPlace:
+	case xmpp.ServerEntity:
 		card.Add(element.Text(xmpp.NSVCard, "FN", "refdesk"))
 	default:
 		card.Add(element.Text(xmpp.NSVCard, "FN", "Desk"),

@@ -39,7 +39,7 @@ func (c *client) offersPush(ctx context.Context) bool {
 
 // withPush adds the push feature to the disco#info of the client's own account, if push is on.
 func (q request) withPush(ctx context.Context, i disco.Info) disco.Info {
-	if q.target.Place == xmpp.AccountPlace && q.target.Account == q.m.account && q.offersPush(ctx) {
+	if q.target.Kind == xmpp.AccountEntity && q.target.Account == q.m.account && q.offersPush(ctx) {
 		i.Features = append(slices.Clone(i.Features), info.Feature{Var: xmpp.NSPush})
 	}
 	return i

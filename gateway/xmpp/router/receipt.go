@@ -16,7 +16,7 @@ const maxSent = 200
 
 // trackReceipts records a message's request for a receipt (XEP-0184) or marker (XEP-0333). A
 // message to the bot gets its receipt immediately.
-func (c *client) trackReceipts(el *element.Element, a console.Answer) {
+func (c *client) trackReceipts(el *element.Element, a console.Response) {
 	id := el.Attr("id")
 	receipt := xmpp.WantsReceipt(el)
 	displayed := el.Child(xmpp.NSMarkers, "markable") != nil

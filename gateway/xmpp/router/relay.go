@@ -185,7 +185,7 @@ func (r *Router) Relayed(node string, stanza []byte) {
 	}
 
 	target := r.domains.Target(to)
-	if target.Place == xmpp.RoomsPlace {
+	if target.Kind == xmpp.RoomsEntity {
 		r.rooms.Relayed(el, func(ctx context.Context) bool { return r.senderIsOn(ctx, node, el) })
 	} else if m := r.member(target.Account); m != nil {
 		m.post(func(ctx context.Context) {

@@ -56,10 +56,10 @@ func (c *client) commandKey(el *element.Element, to string) (key desk.Idempotenc
 	}
 
 	body, _ := xmpp.ReplyBody(el)
-	switch c.r.domains.Target(j).Place {
-	case xmpp.BotPlace, xmpp.ChatDomain, xmpp.ServerPlace, xmpp.DepartmentPlace:
+	switch c.r.domains.Target(j).Kind {
+	case xmpp.BotEntity, xmpp.ChatDomain, xmpp.ServerEntity, xmpp.DepartmentEntity:
 		ok = body != ""
-	case xmpp.ChatPlace, xmpp.SlotEntity, xmpp.TicketPlace:
+	case xmpp.ChatEntity, xmpp.SlotEntity, xmpp.TicketEntity:
 		ok = console.StartsCommand(body)
 	}
 	return desk.IdempotencyKey{Kind: desk.KeySession, Principal: c.m.account, ID: resendID(el, to, body)}, ok
@@ -262,7 +262,7 @@ func (c *client) closeIfLost(ctx context.Context, el *element.Element, old c2s.S
 
 // rememberAnswer records the response to repeat if el is resent. Text that the desk has stored or
 // refused needs none, because handling it again does no harm.
-func (c *client) rememberAnswer(el *element.Element, a console.Answer) {
+func (c *client) rememberAnswer(el *element.Element, a console.Response) {
 	body, _ := xmpp.ReplyBody(el)
 	isText := a.Command == "" && !a.Held && !a.Note && !console.StartsCommand(body)
 

@@ -342,15 +342,15 @@ func setRoster(ctx context.Context, q request) {
 
 	jid := j.String()
 	remove := item.Attr("subscription") == "remove"
-	if at := q.r.domains.Conversation(jid); at.Place != xmpp.Elsewhere {
+	if at := q.r.domains.Conversation(jid); at.Kind != xmpp.Elsewhere {
 		q.result(q.iq, nil)
 		q.m.post(func(work context.Context) {
-			switch at.Place {
-			case xmpp.ChatPlace:
+			switch at.Kind {
+			case xmpp.ChatEntity:
 				q.m.setChatItem(work, q.client, at.Chat, remove)
 			case xmpp.SlotEntity:
 				q.m.setSlotItem(work, q.client, at.Slot, remove)
-			case xmpp.TicketPlace:
+			case xmpp.TicketEntity:
 				q.m.setTicketItem(work, at.Ticket, remove)
 			}
 		})

@@ -24,7 +24,7 @@ type speakerTracker struct {
 
 // observe records the speaker of a stanza that is sent to the client.
 func (t *speakerTracker) observe(el *element.Element) {
-	if el.Local != "message" || !strings.HasPrefix(xmpp.Body(el), console.Mark) {
+	if el.Local != "message" || !strings.HasPrefix(xmpp.Body(el), console.DeskPrefix) {
 		return
 	}
 

@@ -122,7 +122,7 @@ func (m *member) introduceTicket(ctx context.Context, e desk.Event, to recipient
 		view := m.r.console.ReadTicketView(r, m.account, ticket)
 		view.Entries = newest.Rows
 		view.Chat = m.r.transcriptLines(transcript)
-		return console.TicketIntro(view, console.Names(r)), nil
+		return console.TicketIntro(view, console.PublicNames(r)), nil
 	})
 	if text == "" {
 		return
@@ -138,7 +138,7 @@ func (m *member) introduceTicket(ctx context.Context, e desk.Event, to recipient
 		text = heading + "\n" + text
 	}
 
-	text = console.Mark + text
+	text = console.DeskPrefix + text
 	m.deliverSplit(to, e, from, id, text, m.r.splitText(from, text, 0))
 }
 

@@ -51,7 +51,7 @@ func evaluate(cfg config.Config, leaf *x509.Certificate, chain string, now time.
 		s.Refused = false
 		if left := leaf.NotAfter.Sub(now); left < s.RenewalMargin {
 			s.Problem = fmt.Sprintf("The certificate in %s expires on %s, in %s. Renew it; the desk loads the new one automatically.",
-				file, day(leaf.NotAfter), wording.InWords(left))
+				file, day(leaf.NotAfter), wording.DurationInWords(left))
 		}
 	}
 

@@ -79,7 +79,7 @@ func describeUnresolved(names []Lookup) string {
 		return ""
 	}
 	return fmt.Sprintf("There is no DNS record for %s, so browsers can't reach it. Point all three of the desk's host names at the desk or its reverse proxy.",
-		wording.Either(missing))
+		wording.ListWithOr(missing))
 }
 
 // CheckDNS warns about configured hosts without a DNS record, and about a public URL that resolves

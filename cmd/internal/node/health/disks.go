@@ -51,15 +51,15 @@ func diskProblems(m membership.Member, s diskState) []problem {
 	case s == diskLow:
 		p.title = name + " is running out of space"
 		p.text = fmt.Sprintf("%s is filling up: only %s left, so uploads are rejected and emails over %d MB have to wait. Free up space.",
-			name, wording.Space(m.DiskFree), disk.SmallFile>>20)
+			name, wording.DiskSpace(m.DiskFree), disk.SmallFile>>20)
 	case s == diskVeryLow:
 		p.title = name + " has no space for email"
 		p.text = fmt.Sprintf("%s is filling up: only %s left, so uploads are rejected and all incoming email has to wait. Free up space.",
-			name, wording.Space(m.DiskFree))
+			name, wording.DiskSpace(m.DiskFree))
 	case m.DiskFree < full:
 		p.text = name + " is full." + until
 	default:
-		p.text = fmt.Sprintf("%s is nearly full: only %s left.", name, wording.Space(m.DiskFree)) + until
+		p.text = fmt.Sprintf("%s is nearly full: only %s left.", name, wording.DiskSpace(m.DiskFree)) + until
 	}
 
 	return nonEmpty(p)

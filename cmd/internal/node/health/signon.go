@@ -119,7 +119,7 @@ func conflictProblems(all []*desk.UsernameConflict) (out []problem) {
 	if len(joined) > 0 {
 		out = append(out, problem{
 			title: "A username conflict grants access",
-			text:  "A directory user can sign in as " + wording.Either(joined) + " only because the usernames match." + decide,
+			text:  "A directory user can sign in as " + wording.ListWithOr(joined) + " only because the usernames match." + decide,
 		})
 	}
 	if len(waiting) > 0 {

@@ -43,7 +43,7 @@ const acceptedMessage = "Your XMPP server accepts the desk's connection."
 
 // tryHandshake connects as the component, inspects the server and disconnects.
 func tryHandshake(ctx context.Context, cfg config.Config) (found []string, err error) {
-	lacks, err := component.Examine(ctx, ComponentConfig(cfg, func() config.Component { return cfg.XMPP.Component }, nil))
+	lacks, err := component.TestConnection(ctx, ComponentConfig(cfg, func() config.Component { return cfg.XMPP.Component }, nil))
 	for _, l := range lacks {
 		found = append(found, "Your XMPP server works, but "+l+".")
 	}

@@ -118,7 +118,7 @@ type replyFragment struct{ Text, Placeholder string }
 
 // Preview returns the start of the default text, split at its placeholders.
 func (s *savedReply) Preview() (out []replyFragment) {
-	text := wording.Cut(wording.OneLine(s.Text), 200)
+	text := wording.Truncate(wording.OneLine(s.Text), 200)
 	end := 0
 	for _, span := range console.PlaceholderSpans(text) {
 		out = append(out, replyFragment{text[end:span[0]], text[span[0]:span[1]]})
@@ -152,7 +152,7 @@ type savedReplyData struct {
 }
 
 func newSavedReplyData(r *http.Request) *savedReplyData {
-	data := &savedReplyData{Query: wording.Cut(r.FormValue("q"), 200), Page: r.FormValue("page")}
+	data := &savedReplyData{Query: wording.Truncate(r.FormValue("q"), 200), Page: r.FormValue("page")}
 	if view := r.FormValue("view"); view == "shared" || view == "personal" {
 		data.View = view
 	}

@@ -139,7 +139,7 @@ func TestExportOmitsNoStoreChats(t *testing.T) {
 			}
 
 			chat.Verified = true
-			past, err := console.ReadPast(rd, chat)
+			past, err := console.ReadPatronHistory(rd, chat)
 			if len(past.List) != 0 {
 				t.Errorf("%s: patron history = %+v, want none", when, past.List)
 			}

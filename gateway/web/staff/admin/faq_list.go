@@ -352,7 +352,7 @@ func topicSpelling(topics []string, folded string) string {
 
 // menu returns the menu for a parameter, from pairs of values and labels.
 func (f faqFilter) menu(name string, pairs ...string) faqMenu {
-	menu := faqMenu{Name: wording.Capital(name), Current: f[name]}
+	menu := faqMenu{Name: wording.Capitalize(name), Current: f[name]}
 	for _, c := range form.Choices(f[name], pairs...) {
 		menu.Links = append(menu.Links, faqLink{Name: c.Name, URL: f.With(name, c.Value), On: c.On})
 		if c.On {

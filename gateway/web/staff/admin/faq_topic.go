@@ -84,8 +84,8 @@ func (p *Pages) RenameTopic(w http.ResponseWriter, r *http.Request, who *session
 		return p.NotDone(w, r, back, "Nothing was changed."+result.skipped())
 	}
 
-	from := "“" + wording.Cut(scope.Name, 40) + "”"
-	to := "“" + wording.Cut(name, 40) + "”"
+	from := "“" + wording.Truncate(scope.Name, 40) + "”"
+	to := "“" + wording.Truncate(name, 40) + "”"
 	message := "Renamed " + from + " to " + to
 	if existing != "" {
 		message = "Merged " + from + " into " + to

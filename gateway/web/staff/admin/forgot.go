@@ -76,7 +76,7 @@ func (p *Pages) ForgotPage(w http.ResponseWriter, r *http.Request, _ *session.Id
 		MailStatus:     mailStatus,
 		Asked:          q.Has("asked"),
 		Wait:           q.Has("wait"),
-		Holds:          wording.InWords(ttl),
+		Holds:          wording.DurationInWords(ttl),
 		ExternalSignIn: len(p.issuers()) > 0,
 	}})
 }

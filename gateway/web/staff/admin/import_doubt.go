@@ -23,7 +23,7 @@ func newDoubtChoice(d sheet.Doubt) doubtChoice {
 
 	return doubtChoice{
 		Key:     sheet.AnswerKey(d.ID),
-		Cause:   wording.Capital(d.Cause),
+		Cause:   wording.Capitalize(d.Cause),
 		Open:    d.Choice == "",
 		Choices: form.Choices(d.Choice, options...),
 	}

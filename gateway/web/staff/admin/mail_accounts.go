@@ -158,7 +158,7 @@ func asSentence(s string) string {
 	if s == "" {
 		return ""
 	}
-	return strings.TrimRight(wording.Capital(s), ".") + "."
+	return strings.TrimRight(wording.Capitalize(s), ".") + "."
 }
 
 // mailAccountForm holds the submitted values of a mail account.

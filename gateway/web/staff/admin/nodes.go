@@ -112,7 +112,7 @@ func (n NodeRow) InWords() nodeView {
 	case n.Silent < 2*time.Minute:
 		l.State = "unreachable for " + wording.CountPlain(int(n.Silent/time.Second), "second")
 	default:
-		l.State = "unreachable for " + wording.InWords(n.Silent)
+		l.State = "unreachable for " + wording.DurationInWords(n.Silent)
 	}
 
 	if !n.Up {
@@ -122,7 +122,7 @@ func (n NodeRow) InWords() nodeView {
 		l.Behind = wording.CountPlain(int(n.Lag), "entry")
 	}
 	if n.DiskFree > 0 {
-		l.Disk = wording.Space(n.DiskFree)
+		l.Disk = wording.DiskSpace(n.DiskFree)
 	}
 	return l
 }

@@ -102,7 +102,7 @@ func (p *Pages) mailOwner(ctx context.Context, owner string, systemMail desk.Sys
 	systemMail.To = member.Email
 	systemMail.Text = "Hello " + member.Name + ",\n\n" + strings.NewReplacer(
 		"{account}", "your help desk account "+owner+" at "+library, "{page}", p.URL()+"/devices",
-		"{link}", p.URL()+session.WaitLinkPath+token, "{life}", wording.InWords(auth.WaitLinkTTL),
+		"{link}", p.URL()+session.WaitLinkPath+token, "{life}", wording.DurationInWords(auth.WaitLinkTTL),
 	).Replace(systemMail.Text)
 	return p.deps.Mailer.Notify(ctx, systemMail)
 }

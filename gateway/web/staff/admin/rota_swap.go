@@ -138,7 +138,7 @@ func (p *Pages) SwapShift(w http.ResponseWriter, r *http.Request, who *session.I
 		what = do + " " + what
 	}
 
-	a, err := p.RunCommand(r, who, console.Place{}, "swap", map[string][]string{"text": {what}, "to": {with}})
+	a, err := p.RunCommand(r, who, console.Conversation{}, "swap", map[string][]string{"text": {what}, "to": {with}})
 	if err != nil {
 		return err
 	}

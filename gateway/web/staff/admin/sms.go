@@ -92,7 +92,7 @@ func (p *Pages) showSMS(w http.ResponseWriter, r *http.Request, who *session.Ide
 			data.Rows = append(data.Rows, smsRow{
 				SMSNumber:  n,
 				URL:        smsURL(n.Settings.Number),
-				Gateway:    wording.Capital(string(n.Settings.Gateway)),
+				Gateway:    wording.Capitalize(string(n.Settings.Gateway)),
 				Department: session.DepartmentNames(departments)(n.Settings.Department),
 				Warning:    wording.SMSWarning(rd, n, p.Now()),
 				Today:      n.SentToday(p.Now()),

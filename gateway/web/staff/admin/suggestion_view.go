@@ -74,7 +74,7 @@ func (p *Pages) readSuggestion(rd desk.Reader, r *http.Request, s desk.Suggestio
 }
 
 func (v *suggestionView) addAsked(text string, at desk.Time) {
-	before, after, found := strings.Cut(wording.Cut(text, maxAskedRunes), v.Text)
+	before, after, found := strings.Cut(wording.Truncate(text, maxAskedRunes), v.Text)
 	marked := markedText{Before: before, After: after}
 	if found {
 		marked.Mark = v.Text
@@ -85,7 +85,7 @@ func (v *suggestionView) addAsked(text string, at desk.Time) {
 }
 
 func (v *suggestionView) addReply(rd desk.Reader, by, text string) {
-	v.Reply = wording.Cut(wording.OneLine(v.Reply+" "+text), maxPreviewRunes)
+	v.Reply = wording.Truncate(wording.OneLine(v.Reply+" "+text), maxPreviewRunes)
 	v.ReplyBy = session.PublicName(rd, by)
 }
 
@@ -147,7 +147,7 @@ func (p *Pages) readTargets(rd desk.Reader, v *suggestionView, selected string) 
 
 		v.Targets = append(v.Targets, suggestionTarget{
 			FAQ:      q,
-			Preview:  wording.Cut(p.Server.Pages().PlainText(q.Answer), maxPreviewRunes),
+			Preview:  wording.Truncate(p.Server.Pages().PlainText(q.Answer), maxPreviewRunes),
 			Selected: len(v.Targets) == 0 && (slug == selected || v.Search != ""),
 			FoundNow: slug == foundNow,
 		})

@@ -84,7 +84,7 @@ func invalidSynonymsText(text string, numbers []int) string {
 	lines := strings.Split(text, "\n")
 	var named []string
 	for _, n := range numbers[:min(len(numbers), maxReportedLines)] {
-		named = append(named, fmt.Sprintf("line %d (“%s”)", n, wording.Cut(form.Line(lines[n-1]), 40)))
+		named = append(named, fmt.Sprintf("line %d (“%s”)", n, wording.Truncate(form.Line(lines[n-1]), 40)))
 	}
 
 	if more := len(numbers) - len(named); more > 0 {

@@ -70,7 +70,7 @@ func (p *Pages) UrgentPage(w http.ResponseWriter, r *http.Request, who *session.
 func readUrgent(rd desk.Reader, u *desk.UrgentChat) (urgentRow, error) {
 	row := urgentRow{UrgentChat: u, By: session.StaffName(rd, u.By)}
 	for _, account := range u.Answered {
-		row.Answered = append(row.Answered, console.Names(rd)(account))
+		row.Answered = append(row.Answered, console.PublicNames(rd)(account))
 	}
 
 	chat, err := rd.Chat(u.Chat)
@@ -96,7 +96,7 @@ func readUrgent(rd desk.Reader, u *desk.UrgentChat) (urgentRow, error) {
 
 // ResolveUrgent handles POST /urgent/{chat}/settle.
 func (p *Pages) ResolveUrgent(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
-	a, err := p.Ask(r, who, console.Place{}, func(ctx context.Context, in console.Input) (console.Answer, error) {
+	a, err := p.Ask(r, who, console.Conversation{}, func(ctx context.Context, in console.Input) (console.Response, error) {
 		in.Body = fmt.Sprint("settle ", n)
 		return p.Console.Handle(ctx, in)
 	})

@@ -202,7 +202,7 @@ func TestColleaguesActionsAreNewOnlyInBell(t *testing.T) {
 		if got := inbox.Undelivered(0, v.Store.Now()); len(got) > 0 {
 			t.Errorf("notifications for XMPP = %+v, want none", got)
 		}
-		if text, ok := console.EventLine(r, "ben", *r.OwnEvent(last.Seq)); ok {
+		if text, ok := console.EventForXMPP(r, "ben", *r.OwnEvent(last.Seq)); ok {
 			t.Errorf("the bot says %q, want nothing", text)
 		}
 	})

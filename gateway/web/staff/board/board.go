@@ -190,7 +190,7 @@ func (b *board) lists() []boardList {
 func newListRow(list string, x *row, now desk.Time, showDepartment bool) listRow {
 	r := listRow{row: *x, Ringing: x.Rings > 0 || list == "offered"}
 	if x.Waits != 0 {
-		r.Time = wording.Roughly(now.Sub(x.Waits))
+		r.Time = wording.ShortDuration(now.Sub(x.Waits))
 	}
 
 	var where []string

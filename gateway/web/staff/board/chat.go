@@ -50,7 +50,7 @@ type chatState struct {
 	Urgent     string        `json:"urgent"`                // who called the safeguarding contacts and why; "" if not urgent
 	Held       string        `json:"held"`                  // the user's held message, if any
 	Earlier    []earlierHeld `json:"earlier_held,omitempty"`
-	NotKept    string        `json:"not_kept,omitempty"` // see wording.NotKept
+	NotKept    string        `json:"not_kept,omitempty"` // see wording.ChatDeletionNotice
 	Lines      uint64        `json:"lines"`
 	Profile    string        `json:"card"` // path of the library profile; "" if none
 	Commands   []command     `json:"commands"`
@@ -104,7 +104,7 @@ func (b *Board) readMessage(r desk.Reader, m *desk.ChatMessage, me string) (x ch
 	}
 
 	if m.By != "" {
-		x.By = console.Names(r)(m.By)
+		x.By = console.PublicNames(r)(m.By)
 		x.Text = wording.Action(m.Text, x.By)
 	}
 	if x.Mine {
@@ -144,7 +144,7 @@ func readChat(r desk.Reader, number uint64, who *session.Identity, now desk.Time
 		return nil, err
 	}
 
-	name := console.Names(r)
+	name := console.PublicNames(r)
 	state := &chatState{
 		Chat:       chat.Number,
 		Who:        chat.Name,
@@ -205,7 +205,7 @@ func fieldValues(d *desk.Department, chat *desk.Chat) (out []fieldValue) {
 // readRelated fills in the fields that come from records other than the chat itself.
 func (s *chatState) readRelated(r desk.Reader, chat *desk.Chat, now desk.Time) error {
 	_, _, mailAt, err := r.RepliesByMail(chat.Number)
-	s.Left = console.LeftOnPage(r, chat)
+	s.Left = console.PatronLeftForWeb(r, chat)
 	s.Idle = chat.State == desk.Claimed && chat.Silent != 0 && s.Left == ""
 	s.MailAt = mailAt
 	if zone := rota.ZoneFor(r, chat.Department).String(); zone != rota.DefaultZone(r).String() {
@@ -218,7 +218,7 @@ func (s *chatState) readRelated(r desk.Reader, chat *desk.Chat, now desk.Time) e
 	if d := session.OrNil(r.Department(chat.Department)); d != nil {
 		s.Department = d.Name
 		s.Fields = fieldValues(d, chat)
-		s.NotKept = wording.NotKept(chat, d)
+		s.NotKept = wording.ChatDeletionNotice(chat, d)
 	}
 
 	s.AddressNotice = console.AddressNotice(r, chat)
@@ -231,7 +231,7 @@ func (s *chatState) readRelated(r desk.Reader, chat *desk.Chat, now desk.Time) e
 		s.TeamTicket = r.TicketNumberOf(chat)
 	}
 	if u := session.OrNil(r.Urgent(chat.Number)); u != nil {
-		s.Urgent = console.UrgentWords(r, u)
+		s.Urgent = console.DescribeUrgentChat(r, u)
 	}
 	if held := session.OrNil(r.HeldText(chat.Number)); held != nil && now.Sub(held.At) <= r.Timeout(desk.TimeoutHeld) {
 		s.Held = held.Text

@@ -77,7 +77,7 @@ func (b *Board) ChatPage(w http.ResponseWriter, r *http.Request, who *session.Id
 				c.Comment = chat.Comment
 			}
 
-			c.History, err = console.ReadPast(rd, chat)
+			c.History, err = console.ReadPatronHistory(rd, chat)
 			if desk.IgnoreHidden(err) != nil {
 				return err
 			}
@@ -109,7 +109,7 @@ func (b *Board) ChatPage(w http.ResponseWriter, r *http.Request, who *session.Id
 	}
 
 	if c.Head.State == string(desk.Waiting) {
-		c.Waited = wording.Roughly(b.Now().Sub(c.Head.Waits))
+		c.Waited = wording.ShortDuration(b.Now().Sub(c.Head.Waits))
 	}
 
 	name := cmp.Or(c.Head.Who, "Guest")
@@ -136,7 +136,7 @@ func speaker(l chatMessage, h *chatState) string {
 
 // Type handles POST /chats/{chat}/say, which submits a message or a typed command.
 func (b *Board) Type(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
-	a, err := b.callConsole(r, n, who, func(ctx context.Context, in console.Input) (console.Answer, error) {
+	a, err := b.callConsole(r, n, who, func(ctx context.Context, in console.Input) (console.Response, error) {
 		in.Body = r.PostFormValue("text")
 		return b.Console.Handle(ctx, in)
 	})
@@ -190,7 +190,7 @@ func (b *Board) RunCommand(w http.ResponseWriter, r *http.Request, who *session.
 	values := maps.Clone(r.PostForm)
 	values.Del("key")
 	values.Del("got")
-	a, err := b.callConsole(r, n, who, func(ctx context.Context, in console.Input) (console.Answer, error) {
+	a, err := b.callConsole(r, n, who, func(ctx context.Context, in console.Input) (console.Response, error) {
 		return b.Console.Submit(ctx, in, r.PathValue("command"), values)
 	})
 	if err != nil {
@@ -218,10 +218,10 @@ func (b *Board) callConsole(
 	r *http.Request,
 	chat uint64,
 	who *session.Identity,
-	run func(context.Context, console.Input) (console.Answer, error),
-) (console.Answer, error) {
+	run func(context.Context, console.Input) (console.Response, error),
+) (console.Response, error) {
 	got, _ := strconv.ParseUint(r.PostFormValue("got"), 10, 53)
-	return b.Ask(r, who, consolePlace(chat), func(ctx context.Context, in console.Input) (console.Answer, error) {
+	return b.Ask(r, who, consolePlace(chat), func(ctx context.Context, in console.Input) (console.Response, error) {
 		in.Previews = true
 		in.Got = func(c uint64) uint64 {
 			if c == chat {
@@ -235,7 +235,7 @@ func (b *Board) callConsole(
 
 // showAnswer flashes the console's response and redirects to the chat, or to the path in the form
 // field "back". Needs follow-up leads on to Create ticket if the console offers that.
-func (b *Board) showAnswer(w http.ResponseWriter, r *http.Request, who *session.Identity, a console.Answer, chat uint64) error {
+func (b *Board) showAnswer(w http.ResponseWriter, r *http.Request, who *session.Identity, a console.Response, chat uint64) error {
 	switch {
 	case a.Preview != nil:
 		return b.showCommandForm(w, r, who, a.Chat, newFormView(redactCommand, previewForm(a)), nil)
@@ -253,7 +253,7 @@ func (b *Board) showAnswer(w http.ResponseWriter, r *http.Request, who *session.
 		to = "/chats" // the command has passed the chat on to others
 	}
 
-	offersTicket := slices.ContainsFunc(a.Next, func(s console.Step) bool { return s.Form == "ticket" })
+	offersTicket := slices.ContainsFunc(a.Next, func(s console.NextStep) bool { return s.Form == "ticket" })
 	if offersTicket && r.PathValue("command") == "followup" {
 		to += "/do/ticket?" + url.Values{"got": r.PostForm["got"]}.Encode()
 	}

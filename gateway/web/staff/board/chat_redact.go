@@ -24,7 +24,7 @@ func hiddenField(name, value string) console.Field {
 }
 
 // previewForm returns the form that shows an answer's matches and confirms them.
-func previewForm(a console.Answer) console.Form {
+func previewForm(a console.Response) console.Form {
 	p := redaction.View{RedactionPreview: a.Preview}
 	f := console.Form{
 		Title:        "Redact text",

@@ -111,7 +111,7 @@ func answeredInTicket(r desk.Reader, chat *desk.Chat, seq uint64) bool {
 
 // failedField returns the form field that a failed command refers to. Pages show the Close form's
 // "force" only once it is named here.
-func failedField(a console.Answer) string {
+func failedField(a console.Response) string {
 	if a.Command == closeCommand && a.Refused != nil && a.Refused.Code == desk.NewerMessage {
 		return "force"
 	}

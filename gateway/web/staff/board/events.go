@@ -140,7 +140,7 @@ func read[T any](ctx context.Context, feed *eventFeed, f func(desk.Reader) (T, e
 
 // publicName reads the name of a colleague.
 func (feed *eventFeed) publicName(ctx context.Context, account string) (string, error) {
-	return get(ctx, feed, func(r desk.Reader) string { return console.Names(r)(account) })
+	return get(ctx, feed, func(r desk.Reader) string { return console.PublicNames(r)(account) })
 }
 
 // run sends the desk's cursor, the board, the events that the page missed, the bell, and then new

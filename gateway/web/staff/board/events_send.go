@@ -271,12 +271,12 @@ func (feed *eventFeed) isNews(r desk.Reader, e desk.Event) bool {
 // sendEventText sends a notification for the event, if the console has one for this user.
 func (feed *eventFeed) sendEventText(ctx context.Context, e desk.Event, replayed bool) error {
 	me := feed.client.who.Account
-	if !console.MayTell(me, e) || e.Kind == desk.DutyChanged { // the dock shows the duty state
+	if !console.MayHaveEventText(me, e) || e.Kind == desk.DutyChanged { // the dock shows the duty state
 		return nil
 	}
 
 	return feed.sendNoticeIf(ctx, e, func(r desk.Reader) bool {
-		return !replayed || !notice.Waits(me, e) || (feed.isNews(r, e) && notice.Open(r, me).MattersInBell(e, feed.client.board.Now()))
+		return !replayed || !notice.WaitsForAccount(me, e) || (feed.isNews(r, e) && notice.Open(r, me).MattersInBell(e, feed.client.board.Now()))
 	})
 }
 

@@ -106,7 +106,7 @@ type step struct {
 	Form  string `json:"form,omitempty"` // the command whose form it opens instead
 }
 
-func answerOf(a console.Answer) *answer {
+func answerOf(a console.Response) *answer {
 	out := &answer{
 		Command: a.Command,
 		Posted:  a.Posted,

@@ -24,7 +24,7 @@ func (feed *eventFeed) sendHelpCall(ctx context.Context, e desk.Event, replayed 
 		}
 
 		text, err := get(ctx, feed, func(r desk.Reader) string {
-			text, _ := console.EventOnPage(r, me, e)
+			text, _ := console.EventForWeb(r, me, e)
 			return text
 		})
 		if err != nil || text == "" {
@@ -50,7 +50,7 @@ func (feed *eventFeed) sendOpenHelpCalls(ctx context.Context, seq uint64) error 
 	err := feed.view(ctx, func(r desk.Reader) (err error) {
 		open, err = r.HelpCalls(feed.client.board.Now())
 		for _, c := range open {
-			texts = append(texts, console.Call(r, c))
+			texts = append(texts, console.HelpCallText(r, c))
 		}
 		return err
 	})

@@ -296,7 +296,7 @@ func (e *entry) anonymize() *entry {
 // readEntry builds the entry for a chat that is waiting, claimed or still to be wrapped up.
 func readEntry(r desk.Reader, chat *desk.Chat, d *desk.Department) (*entry, error) {
 	e := &entry{chat: chat, object: r.ObjectOf(chat, d), first: session.OrNil(r.ChatMessage(chat.Number, 1))}
-	name := console.Names(r)
+	name := console.PublicNames(r)
 	base := row{
 		Chat:       chat.Number,
 		Who:        chat.Name,

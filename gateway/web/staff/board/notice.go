@@ -40,7 +40,7 @@ func noticeFrame(r desk.Reader, me string, e desk.Event) serverFrame {
 		Alert:  isPromiseEvent(e) || isHelperLeftEvent(e) || e.Kind == desk.DepartmentUnstaffed || console.RingsFor(r, me, e),
 		Danger: strings.HasPrefix(text, danger.Prefix),
 		While:  noticeWhile(e, chat),
-		Waits:  notice.Waits(me, e),
+		Waits:  notice.WaitsForAccount(me, e),
 
 		BellOnly: e.Kind == desk.MissedListSent || e.Kind == desk.TransferOffered, // already in the menu, or ringing
 		InPane:   chat != nil && paneShows(r, me, e, chat),
@@ -54,7 +54,7 @@ func noticeFrame(r desk.Reader, me string, e desk.Event) serverFrame {
 		frame.Topic = failedTransferTopic
 	}
 
-	if part, err := r.Ticket(console.SplitOff(r, e)); err == nil {
+	if part, err := r.Ticket(console.SplitTicketNumber(r, e)); err == nil {
 		e.Ticket = part.Number
 	}
 
@@ -76,7 +76,7 @@ func paneShows(r desk.Reader, me string, e desk.Event, chat *desk.Chat) bool {
 	switch e.Kind {
 	case desk.PatronGone:
 		isUrgent := session.OrNil(r.Urgent(e.Chat)) != nil // then the notification says more
-		return chat.Owner == me && !isUrgent && console.LeftOnPage(r, chat) != ""
+		return chat.Owner == me && !isUrgent && console.PatronLeftForWeb(r, chat) != ""
 	case desk.ContactChanged: // the event does not say what changed, so the pane reports a new address itself
 		return e.Value != desk.AddressVerified && console.AddressNotice(r, chat) == ""
 	case desk.ChatClaimed, desk.WaitPromised, desk.WaitDue, desk.PatronSilent, desk.ChatTagged, desk.ChatUntagged:
@@ -113,7 +113,7 @@ func staysInBar(r desk.Reader, me string, e desk.Event) bool {
 	case desk.UrgencyChanged:
 		return e.Value != desk.ValueSettled && e.Value != desk.HelpAnswered
 	}
-	return isPromiseEvent(e) || isHelperLeftEvent(e) || console.LostOffline(me, e)
+	return isPromiseEvent(e) || isHelperLeftEvent(e) || console.ReleasedWhileOffline(me, e)
 }
 
 func messageFrame(r desk.Reader, e desk.Event) serverFrame {
@@ -126,7 +126,7 @@ func messageFrame(r desk.Reader, e desk.Event) serverFrame {
 		Type:  "message",
 		Seq:   e.Seq,
 		At:    e.At,
-		By:    console.Names(r)(m.From),
+		By:    console.PublicNames(r)(m.From),
 		From:  m.From,
 		Text:  m.Body,
 		Chat:  m.AskedAbout(),

@@ -161,7 +161,7 @@ func (b *Board) countMissed(rd desk.Reader, total int) shiftCount {
 
 	count.Detail = "Being followed up"
 	if len(times) > 0 {
-		count.Detail = "Oldest " + wording.Roughly(b.Now().Sub(slices.Min(times)))
+		count.Detail = "Oldest " + wording.ShortDuration(b.Now().Sub(slices.Min(times)))
 	}
 	return count
 }
@@ -187,7 +187,7 @@ func (b *Board) countTickets(rd desk.Reader, name, whose string, filter desk.Tic
 		count.Detail = fmt.Sprintf("%d%s overdue", overdue, more)
 		count.Late = true
 	case len(found.Rows) > 0:
-		count.Detail = "Oldest " + wording.Roughly(b.Now().Sub(found.Rows[0].Since()))
+		count.Detail = "Oldest " + wording.ShortDuration(b.Now().Sub(found.Rows[0].Since()))
 	default:
 		count.Detail = "None waiting"
 	}

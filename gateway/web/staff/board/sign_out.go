@@ -365,7 +365,7 @@ func (b *Board) signOutError(ctx context.Context, refused *desk.Error, notesSave
 	switch refused.Code {
 	case desk.Offline, desk.NotFound:
 		name, _ := desk.Get(ctx, b.Store, b.Node(), func(r desk.Reader) string {
-			return console.Names(r)(refused.Staff)
+			return console.PublicNames(r)(refused.Staff)
 		})
 		return form.Conflict(cmp.Or(name, "That colleague")+" has just gone offline. Please choose again."+still, field)
 	case desk.NeedsEmail:

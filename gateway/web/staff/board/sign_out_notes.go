@@ -42,14 +42,14 @@ func noteFileChoices(r *http.Request, rd desk.Reader, ticket uint64) (choices []
 }
 
 // notePlace returns the chat or ticket of a note's field. ok is false for other fields.
-func notePlace(field string) (place console.Place, ok bool) {
+func notePlace(field string) (conversation console.Conversation, ok bool) {
 	rest, isNote := strings.CutPrefix(field, notePrefix)
 	kind, digits, _ := strings.Cut(rest, "-")
 	n, err := strconv.ParseUint(digits, 10, 53)
 	ok = isNote && err == nil && n != 0
 
 	if kind == "ticket" {
-		return console.Place{Ticket: n}, ok
+		return console.Conversation{Ticket: n}, ok
 	}
 	return consolePlace(n), ok && kind == "chat"
 }
@@ -58,15 +58,15 @@ func notePlace(field string) (place console.Place, ok bool) {
 // tickets. It removes saved notes from the form, which may be shown again, and stops at a refused one.
 func (b *Board) saveHandoverNotes(r *http.Request, who *session.Identity) (saved bool, refused form.Mistake, err error) {
 	for _, field := range slices.Sorted(maps.Keys(r.PostForm)) {
-		place, ok := notePlace(field)
+		conversation, ok := notePlace(field)
 		text := form.Text(r.PostFormValue(field))
 		files := r.PostForm[filesPrefix+field]
-		hasFiles := place.Ticket != 0 && len(files) > 0
+		hasFiles := conversation.Ticket != 0 && len(files) > 0
 		if !ok || (strings.TrimSpace(text) == "" && !hasFiles) {
 			continue
 		}
 
-		a, err := b.Ask(r, who, place, func(ctx context.Context, in console.Input) (console.Answer, error) {
+		a, err := b.Ask(r, who, conversation, func(ctx context.Context, in console.Input) (console.Response, error) {
 			if in.ID != "" {
 				in.ID += "-" + field
 				in.Key = who.Key(in.ID)
@@ -92,12 +92,12 @@ func (b *Board) saveHandoverNotes(r *http.Request, who *session.Identity) (saved
 }
 
 // saveNoteWithFiles is like the console's note command, which takes no files. They also stay in the draft.
-func (b *Board) saveNoteWithFiles(ctx context.Context, in console.Input, text string, files []string) (console.Answer, error) {
-	note := ticketops.Note{Ticket: in.Place.Ticket, Text: cmp.Or(strings.TrimSpace(text), "Files from an unsent draft.")}
+func (b *Board) saveNoteWithFiles(ctx context.Context, in console.Input, text string, files []string) (console.Response, error) {
+	note := ticketops.Note{Ticket: in.Conversation.Ticket, Text: cmp.Or(strings.TrimSpace(text), "Files from an unsent draft.")}
 	_, _, err := b.Console.Tickets().For(in.Actor, noteRequest{b, in}).Note(ctx, note, files...)
 	refused, ok := errors.AsType[*desk.Error](err)
 	if !ok || desk.Undecided(err) {
-		return console.Answer{}, err
+		return console.Response{}, err
 	}
 
 	reason := wording.RefusalSentence(refused)
@@ -107,7 +107,7 @@ func (b *Board) saveNoteWithFiles(ctx context.Context, in console.Input, text st
 	case desk.FieldFile:
 		reason = "One of its files is no longer available."
 	}
-	return console.Answer{Failed: true, Text: "Note not saved. " + reason}, nil
+	return console.Response{Failed: true, Text: "Note not saved. " + reason}, nil
 }
 
 // noteRequest implements ticketops.Request for one hand-over note.

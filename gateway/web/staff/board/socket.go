@@ -218,7 +218,7 @@ func (c *client) dispatch(ctx context.Context, f clientFrame) error {
 func (c *client) actor() desk.Actor { return c.session.actor }
 
 // consolePlace returns the console context for input in a chat, or outside any chat if chat is 0.
-func consolePlace(chat uint64) console.Place { return console.Place{Chat: chat} }
+func consolePlace(chat uint64) console.Conversation { return console.Conversation{Chat: chat} }
 
 // execute runs a request frame. The frame's ID is its idempotency key, so it can be retried on any
 // node.
@@ -228,17 +228,17 @@ func (c *client) execute(ctx context.Context, f clientFrame) (*answer, error) {
 
 	key := desk.IdempotencyKey{Kind: desk.KeyWeb, Principal: c.who.Session, ID: f.ID}
 	in := console.Input{
-		Actor:  c.actor(),
-		Key:    key,
-		Place:  consolePlace(f.Chat),
-		ID:     f.ID,
-		Got:    c.feed.shownUpTo,
-		Typing: c.feed.isPatronTyping,
+		Actor:        c.actor(),
+		Key:          key,
+		Conversation: consolePlace(f.Chat),
+		ID:           f.ID,
+		Got:          c.feed.shownUpTo,
+		Typing:       c.feed.isPatronTyping,
 
 		Previews: f.Chat != 0,
 	}
 
-	var a console.Answer
+	var a console.Response
 	var err error
 	switch f.Type {
 	case "say":

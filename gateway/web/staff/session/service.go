@@ -151,21 +151,21 @@ func (s *Service) Perform(
 func (s *Service) Ask(
 	r *http.Request,
 	who *Identity,
-	place console.Place,
-	run func(context.Context, console.Input) (console.Answer, error),
-) (console.Answer, error) {
+	conversation console.Conversation,
+	run func(context.Context, console.Input) (console.Response, error),
+) (console.Response, error) {
 	ctx, cancel := context.WithTimeout(r.Context(), s.Config.CommitTimeout)
 	defer cancel()
 	id := r.PostFormValue("key")
-	a, err := run(ctx, console.Input{Actor: who.Actor, Key: who.Key(id), Place: place, ID: id})
+	a, err := run(ctx, console.Input{Actor: who.Actor, Key: who.Key(id), Conversation: conversation, ID: id})
 	return a, OrNoQuorum(err)
 }
 
 // RunCommand runs a command of the console with the values of a form.
 func (s *Service) RunCommand(
-	r *http.Request, who *Identity, place console.Place, command string, values map[string][]string,
-) (console.Answer, error) {
-	return s.Ask(r, who, place, func(ctx context.Context, in console.Input) (console.Answer, error) {
+	r *http.Request, who *Identity, conversation console.Conversation, command string, values map[string][]string,
+) (console.Response, error) {
+	return s.Ask(r, who, conversation, func(ctx context.Context, in console.Input) (console.Response, error) {
 		return s.Console.Submit(ctx, in, command, values)
 	})
 }

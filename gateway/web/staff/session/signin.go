@@ -167,7 +167,7 @@ func (s *Service) authError(w http.ResponseWriter, r *http.Request, err error, w
 	w.Header().Set("Retry-After", strconv.Itoa(int(math.Ceil(wait.Seconds()))))
 	minutes := "a minute"
 	if wait > time.Minute {
-		minutes = wording.InWords(wait + time.Minute - 1)
+		minutes = wording.DurationInWords(wait + time.Minute - 1)
 	}
 	return form.TooOften("Too many attempts. Please wait " + minutes + ", then try again.").Err()
 }

@@ -14,7 +14,7 @@ import (
 
 // audienceCheck is the state of a reply's "Send it anyway" checkbox.
 type audienceCheck struct {
-	audience.Doubts
+	audience.ConfirmationReasons
 	Confirmed bool
 }
 
@@ -34,6 +34,6 @@ func (p *Pages) checkAudience(r *http.Request, who *session.Identity, ticket uin
 			c.Patron = cmp.Or(c.Patron, r.PostFormValue("name"))
 			return c
 		})
-		return audienceCheck{Doubts: doubts, Confirmed: r.PostFormValue(audience.Field) == "1"}
+		return audienceCheck{ConfirmationReasons: doubts, Confirmed: r.PostFormValue(audience.Field) == "1"}
 	})
 }

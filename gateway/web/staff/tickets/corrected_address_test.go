@@ -22,7 +22,7 @@ func TestChatFormUsesCorrectedAddress(t *testing.T) {
 	l.Do("ana", &desk.SetTicketRequester{Ticket: n, Email: right})
 
 	bot := console.New(l.Store, l.Store.Now, console.Options{})
-	form, err := bot.Form(t.Context(), desk.StaffActor("ana", ""), console.Place{Chat: chat}, "ticket")
+	form, err := bot.Form(t.Context(), desk.StaffActor("ana", ""), console.Conversation{Chat: chat}, "ticket")
 	if got := fmt.Sprint(form.Fields); err != nil || strings.Contains(got, wrong) || !strings.Contains(got, right) {
 		t.Errorf("form = %s, %v, want only the address %s", got, err, right)
 	}

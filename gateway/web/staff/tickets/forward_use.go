@@ -53,7 +53,7 @@ func (p *Pages) useInReply(w http.ResponseWriter, r *http.Request, who *session.
 
 	page := withParam(returnURL(r, forward.Parent), writeParam, "reply")
 	if len(missing) > 0 {
-		return p.NotDone(w, r, page, "Copied to your draft, without "+wording.Cut(wording.List(missing), 150)+
+		return p.NotDone(w, r, page, "Copied to your draft, without "+wording.Truncate(wording.List(missing), 150)+
 			". A reply can have up to 20 readable files, and 10 MB in total.")
 	}
 	return p.Done(w, r, page, "Copied to your draft. Check what the patron should see before you send it.")

@@ -15,7 +15,7 @@ func leftDrafts(rd desk.Reader, t *desk.Ticket) (names []string) {
 
 	for _, account := range rd.DraftAuthors(t.Number) {
 		if account != t.Assignee {
-			names = append(names, console.Names(rd)(account))
+			names = append(names, console.PublicNames(rd)(account))
 		}
 	}
 	return names

@@ -26,24 +26,24 @@ type missedRow struct {
 	Email   string
 	Typed   []string // addresses in the patron's messages
 	Owner   string   // who has claimed the chat or is assigned its ticket
-	NotKept string   // see wording.NotKept
+	NotKept string   // see wording.ChatDeletionNotice
 	Pending bool     // a ticket is waiting for the patron's email address
 }
 
 func (p *Pages) newMissedRow(rd desk.Reader, m triage.Missed, department string) missedRow {
-	row := missedRow{Missed: m, Where: department, When: p.MomentFor(rd, m.Department, m.Asked()), Took: wording.Roughly(m.Waited)}
+	row := missedRow{Missed: m, Where: department, When: p.MomentFor(rd, m.Department, m.Asked()), Took: wording.ShortDuration(m.Waited)}
 	if m.Ticket != nil {
 		row.Email = m.Ticket.Email
-		row.Owner = console.Names(rd)(m.Ticket.Assignee)
+		row.Owner = console.PublicNames(rd)(m.Ticket.Assignee)
 		return row
 	}
 
 	row.Email = rd.ReplyAddress(m.Chat).Email
-	row.NotKept = wording.NotKept(m.Chat, session.OrNil(rd.Department(m.Department)))
+	row.NotKept = wording.ChatDeletionNotice(m.Chat, session.OrNil(rd.Department(m.Department)))
 	row.Typed = triage.TypedEmails(rd, m.Chat)
 	row.Pending = session.OrNil(rd.PendingTicket(m.Number)) != nil
 	if m.Chat.State == desk.Claimed {
-		row.Owner = console.Names(rd)(m.Chat.Owner)
+		row.Owner = console.PublicNames(rd)(m.Chat.Owner)
 	}
 	return row
 }
@@ -87,7 +87,7 @@ func (p *Pages) MissedPage(w http.ResponseWriter, r *http.Request, who *session.
 
 // ClaimMissed handles POST /missed/{chat}/claim, which claims a missed chat for follow-up.
 func (p *Pages) ClaimMissed(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
-	a, err := p.RunCommand(r, who, console.Place{Chat: n}, "claim", nil)
+	a, err := p.RunCommand(r, who, console.Conversation{Chat: n}, "claim", nil)
 	if err != nil {
 		return err
 	}
@@ -125,7 +125,7 @@ func (p *Pages) OpenTicketOfMissed(w http.ResponseWriter, r *http.Request, who *
 // DismissMissed handles POST /missed/{chat}/dismiss, which dismisses a missed chat with a reason.
 func (p *Pages) DismissMissed(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
 	values := map[string][]string{"why": {r.PostFormValue("why")}}
-	a, err := p.RunCommand(r, who, console.Place{Chat: n}, "dismiss", values)
+	a, err := p.RunCommand(r, who, console.Conversation{Chat: n}, "dismiss", values)
 	if err != nil {
 		return err
 	}

@@ -32,7 +32,7 @@ func (p *Pages) readDismissed(rd desk.Reader, department string) dismissedList {
 		row := dismissedRow{
 			Number: chat.Number,
 			Name:   chat.Name,
-			By:     console.Names(rd)(chat.Undo.By),
+			By:     console.PublicNames(rd)(chat.Undo.By),
 			When:   p.MomentFor(rd, chat.Department, chat.Undo.At),
 		}
 		if m := session.OrNil(rd.ChatMessage(chat.Number, 1)); m != nil {

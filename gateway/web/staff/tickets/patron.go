@@ -108,7 +108,7 @@ func (p *Pages) readPatron(rd desk.Reader, who *session.Identity, number uint64,
 		}
 	}
 
-	past, err := console.ReadPast(rd, chat)
+	past, err := console.ReadPatronHistory(rd, chat)
 	view.Verified = past.Verified
 	view.Before = past.Before
 	view.Search = console.PatronSearch(chat, past.Verified, who.Role)

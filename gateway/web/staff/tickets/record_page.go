@@ -163,7 +163,7 @@ func (data *recordData) read(rd desk.Reader, query url.Values, now time.Time) {
 }
 
 func (data *recordData) tileGroup(c desk.Channel, questions []*desk.RecordedQuestion) tileGroup {
-	group := tileGroup{channelStyle: styleOf(c), Channel: c, Title: wording.Capital(wording.ByChannel(c))}
+	group := tileGroup{channelStyle: styleOf(c), Channel: c, Title: wording.Capitalize(wording.ByChannel(c))}
 	counts := map[string]int{}
 	for _, q := range questions {
 		if q.Channel == c {

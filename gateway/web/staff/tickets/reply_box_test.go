@@ -40,10 +40,10 @@ func TestForwardPreselectsTheConversationAndLink(t *testing.T) {
 	l.Do("ana", &desk.AddNote{Ticket: n, Text: "She sounded upset."})
 	l.IngestPatronMail("2", "ok thanks, bye", desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
 
-	answer := tellBot(l, n, "!forward "+serviceDesk+" Can you check?")
-	assertForwarded(t, l.Entries(answer.Open)[0].Text,
+	response := tellBot(l, n, "!forward "+serviceDesk+" Can you check?")
+	assertForwarded(t, l.Entries(response.Open)[0].Text,
 		[]string{"gives an error", "At home", "docid=alma991", "I will ask.", "ok thanks"}, []string{"Ibis", "page 7", "s3cret", "upset", "Okafor"})
-	assertForwarded(t, answer.Text, []string{"gives an error", "Link", "1 more item"}, nil)
+	assertForwarded(t, response.Text, []string{"gives an error", "Link", "1 more item"}, nil)
 }
 
 func TestForwardPreselectsTheChat(t *testing.T) {

@@ -237,7 +237,7 @@ func (s *searchData) countTabs(ctx context.Context, finder Finder, actor desk.Ac
 			}
 			faqs = len(found.FAQs)
 		}
-		add(wording.Capital(string(scope)), scope, int(found.Total), found.Partial)
+		add(wording.Capitalize(string(scope)), scope, int(found.Total), found.Partial)
 	}
 
 	if s.Params.query() != s.Params["q"] { // the filters don't apply to FAQs

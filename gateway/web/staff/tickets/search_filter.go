@@ -67,7 +67,7 @@ func (s searchParams) statusFilter() searchFilter {
 	for status := range statusClauses {
 		values = append(values, desk.FacetCount{Value: status})
 	}
-	return s.filter("Status", "status", values, wording.Capital)
+	return s.filter("Status", "status", values, wording.Capitalize)
 }
 
 func (s searchParams) sortMenu() searchFilter {

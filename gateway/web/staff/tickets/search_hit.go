@@ -67,9 +67,9 @@ func (p *Pages) readHit(rd desk.Reader, h desk.SearchHit, departments, staff fun
 		Where:     departments(h.Department),
 		When:      p.MomentFor(rd, h.Department, h.At),
 		Head:      highlightSpans(h.Title),
-		Status:    cmp.Or(statusLabels[desk.TicketState(h.State)], wording.Capital(h.State)),
+		Status:    cmp.Or(statusLabels[desk.TicketState(h.State)], wording.Capitalize(h.State)),
 	}
-	view.When.Text = wording.Capital(view.When.Text)
+	view.When.Text = wording.Capitalize(view.When.Text)
 
 	if h.Ticket {
 		view.Link = ticketURL(h.Number)
@@ -171,7 +171,7 @@ func transcriptStatus(rd desk.Reader, chat *desk.Chat) (label, colour string) {
 	case chat.State == desk.Closed && !rd.ClosedButMissed(chat):
 		return "Closed", ""
 	case chat.AnsweredByFAQ():
-		return wording.Capital(wording.ChatStatus(rd, chat)), ""
+		return wording.Capitalize(wording.ChatStatus(rd, chat)), ""
 	}
 	return "Missed", "warm"
 }
@@ -185,7 +185,7 @@ func transcriptSummary(chat *desk.Chat) string {
 
 	var parts []string
 	if ended > chat.Opened {
-		parts = append(parts, wording.Roughly(ended.Sub(chat.Opened)))
+		parts = append(parts, wording.ShortDuration(ended.Sub(chat.Opened)))
 	}
 	parts = append(parts, wording.Count(int(chat.MessageCount), "message"))
 	return strings.Join(parts, " · ")

@@ -62,7 +62,7 @@ func (p *Pages) readQuestionHit(rd desk.Reader, h desk.QuestionHit, departments,
 		When:         p.MomentFor(rd, q.Department, q.At),
 		Text:         highlightSpans(h.Text),
 	}
-	view.When.Text = wording.Capital(view.When.Text)
+	view.When.Text = wording.Capitalize(view.When.Text)
 
 	if _, err := rd.RecordedQuestion(q.ID); err == nil {
 		view.Link = recordURL(q.Department, "", q.ID)

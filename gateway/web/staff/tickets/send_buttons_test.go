@@ -42,7 +42,7 @@ func TestBotAsksAndConfirmsWhetherAnswered(t *testing.T) {
 
 	l.Read(func(rd desk.Reader) error {
 		asked := desk.Event{Kind: desk.TicketChanged, Ticket: n, Value: desk.ValueAnswerCheck}
-		if got, _ := console.EventLine(rd, "ana", asked); !strings.Contains(got, "Close it as answered, at the bot: !close 1") {
+		if got, _ := console.EventForXMPP(rd, "ana", asked); !strings.Contains(got, "Close it as answered, at the bot: !close 1") {
 			t.Errorf("the bot tells Ana %q, want the question", got)
 		}
 		return nil

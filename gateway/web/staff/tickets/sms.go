@@ -22,7 +22,7 @@ type smsView struct {
 func (p *Pages) adaptToSMS(rd desk.Reader, t *ticketData) {
 	t.SMS = &smsView{FileURL: web.FileURL(p.deps.Files.Base(), "", ""), MaxLength: desk.MaxSMSLength}
 	if err := rd.Unreachable(t.Ticket); err != nil {
-		t.SMS.Blocked = wording.Capital(wording.Refusal(err, nil)) + "."
+		t.SMS.Blocked = wording.Capitalize(wording.Refusal(err, nil)) + "."
 	}
 	if t.Forward == nil { // a forward is an email
 		t.Quote = nil

@@ -75,7 +75,7 @@ func (p *Pages) readHistory(rd desk.Reader, t *ticketData) (history []pastView, 
 
 	// Tickets and chats share one number sequence, so the ticket's number matches no other chat.
 	patron := &desk.Chat{Number: cmp.Or(t.Chat, t.Number), Email: t.Email, Verified: t.Verified}
-	past, err := console.ReadPast(rd, patron)
+	past, err := console.ReadPatronHistory(rd, patron)
 	for _, e := range past.List {
 		if !t.shows(e.Ticket) {
 			history = append(history, p.pastView(e, p.Zone(rd, t.Department)))

@@ -146,7 +146,7 @@ func (p *Pages) readNewEntries(rd desk.Reader, t *ticketData) {
 	}
 
 	for _, e := range rd.EntriesSince(t.Ticket, since) {
-		e.Text = wording.Cut(richtext.Text(e.Text, e.Formatted), newEntryRunes) // the thread has all of it
+		e.Text = wording.Truncate(richtext.Text(e.Text, e.Formatted), newEntryRunes) // the thread has all of it
 		t.News = append(t.News, p.entryView(rd, t, e))
 	}
 }

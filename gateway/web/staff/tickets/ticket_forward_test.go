@@ -90,7 +90,7 @@ func TestAlertAboutAForwardNamesItsTicket(t *testing.T) {
 
 	e := desk.Event{Kind: desk.EntryAdded, Ticket: forward, Entry: result.Entry, Value: string(desk.EntryMailIn)}
 	got, err := desk.Get(t.Context(), l.Store, desk.StaffActor("ana", ""), func(rd desk.Reader) string {
-		text, _ := console.EventOnPage(rd, "ana", e)
+		text, _ := console.EventForWeb(rd, "ana", e)
 		return text
 	})
 	if want := "New email in forward 2 of ticket 1, from IT Service Desk."; err != nil || got != want {

@@ -17,14 +17,14 @@ import (
 )
 
 // tellBot sends Ana's message to the XMPP bot, in a ticket's conversation unless ticket is 0.
-func tellBot(l *stafftest.Library, ticket uint64, body string) console.Answer {
+func tellBot(l *stafftest.Library, ticket uint64, body string) console.Response {
 	l.T.Helper()
-	in := console.Input{Actor: desk.StaffActor("ana", ""), Place: console.Place{Ticket: ticket}, Body: body}
-	answer, err := console.New(l.Store, l.Store.Now, console.Options{}).Handle(l.T.Context(), in)
+	in := console.Input{Actor: desk.StaffActor("ana", ""), Conversation: console.Conversation{Ticket: ticket}, Body: body}
+	response, err := console.New(l.Store, l.Store.Now, console.Options{}).Handle(l.T.Context(), in)
 	if err != nil {
 		l.T.Fatal(err)
 	}
-	return answer
+	return response
 }
 
 // describeTicket summarises everything that the ticket operations change.

@@ -26,11 +26,11 @@ func TestOwnAddressIsRejectedAtEveryEntryPoint(t *testing.T) {
 	ana := l.As("ana")
 
 	tell := func(ticket uint64, body string) string {
-		answer, err := bot.Handle(t.Context(), console.Input{Actor: desk.StaffActor("ana", ""), Place: console.Place{Ticket: ticket}, Body: body})
+		response, err := bot.Handle(t.Context(), console.Input{Actor: desk.StaffActor("ana", ""), Conversation: console.Conversation{Ticket: ticket}, Body: body})
 		if err != nil {
 			t.Fatal(err)
 		}
-		return answer.Text
+		return response.Text
 	}
 	create := func(email, cc string) string {
 		return ana.Post("/tickets/new", "department", "reference", "subject", "Maps", "answer", "Yes.", "email", email, "cc", cc).Text()

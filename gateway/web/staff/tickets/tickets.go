@@ -185,13 +185,13 @@ func (p *Pages) readTickets(rd desk.Reader, r *http.Request, backlog triage.Back
 			Keeper:   absentOwnerName(rd, t.Ticket),
 			Answered: t.Spam && rd.AnsweredElsewhere(t.Ticket),
 			Failure:  failureBadge(rd, t.Ticket),
-			Awaited:  wording.Cut(wording.AwaitedTeams(rd, t.Ticket), maxAwaitedLength),
+			Awaited:  wording.Truncate(wording.AwaitedTeams(rd, t.Ticket), maxAwaitedLength),
 			Flagged:  rd.FirstFlagged(t.Ticket) != nil,
 			Status:   statusLabels[t.List()],
 			Preview:  readPreview(rd, t.Ticket),
 		}
 		if data.List.Waits() {
-			x.Wait = wording.Roughly(p.Now().Sub(t.Since()))
+			x.Wait = wording.ShortDuration(p.Now().Sub(t.Since()))
 		}
 
 		if data.List.Waits() && t.AsksIfAnswered() {
