@@ -23,7 +23,7 @@ func (b *Bridge) answerDue(r desk.Reader, t *desk.Ticket) time.Time {
 		return time.Time{}
 	}
 
-	due, err := rota.ReplyDue(*d, rota.SpecialOf(r, d.ID), t.Since())
+	due, err := rota.ReplyDue(*d, rota.SpecialHoursOf(r, d.ID), t.Since())
 	if err != nil || due.Before(b.cfg.Now()) {
 		return time.Time{}
 	}

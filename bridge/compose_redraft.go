@@ -59,7 +59,7 @@ func (b *Bridge) redraftOutgoing(r desk.Reader, e *desk.TicketEntry) (drafts []m
 
 	dates := []time.Time{{}}
 	if d, err := r.Department(t.ticket.Department); err == nil && e.Purpose == desk.MailAck {
-		due, _ := rota.ReplyDue(*d, rota.SpecialOf(r, d.ID), e.At) // zero without a response target
+		due, _ := rota.ReplyDue(*d, rota.SpecialHoursOf(r, d.ID), e.At) // zero without a response target
 		dates = append(dates, due)
 	}
 

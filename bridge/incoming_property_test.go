@@ -150,7 +150,7 @@ func (h *incomingHistory) assertIngestedOnce() {
 
 // Every email that arrives after an account was added is ingested once or reported as skipped.
 func TestIncomingMailIsIngestedOnceOrReported(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	seeds := uint64(24)
 	if testing.Short() {
 		seeds = 6

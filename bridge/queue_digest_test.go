@@ -18,7 +18,7 @@ import (
 func newQueueRig(t *testing.T) *rig {
 	r := newRig(t)
 	r.desk.Admin(&desk.SetDepartment{Department: desk.Department{
-		ID: "reference", Name: "Reference", Default: true, Hours: rota.Always(), ResponseTargetHours: 1, TeamEmail: "team@staff.test",
+		ID: "reference", Name: "Reference", Default: true, Hours: rota.AlwaysOpen(), ResponseTargetHours: 1, TeamEmail: "team@staff.test",
 	}})
 	return r
 }

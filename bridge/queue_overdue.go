@@ -64,7 +64,7 @@ func overdueTickets(r desk.Reader, queue string, now time.Time) (reports []*desk
 		if err != nil {
 			return reports, err
 		}
-		open, err := rota.OpenTimeUntil(now, *d, rota.SpecialOf(r, id), oldest.Std())
+		open, err := rota.OpenTimeUntil(now, *d, rota.SpecialHoursOf(r, id), oldest.Std())
 		if err != nil {
 			return reports, err
 		}

@@ -42,7 +42,7 @@ func replyQuoting(m *mail.Message) string {
 }
 
 func TestQuotesOfOurEmailsAfterRedaction(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	for _, client := range mailtest.Clients() {
 		r := newRig(t)
 		ack, answer := r.answerAndRedact()
@@ -205,7 +205,7 @@ func TestFlaggedSubjectIsNotSentUntilChecked(t *testing.T) {
 }
 
 func TestRepeatOutsideAQuoteIsKeptAndFlagged(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	for _, c := range []struct{ before, passage, after, secret string }{
 		{"Please hold Emma.\n\n", "-- \nTed Sigg\nMobile 07700 900789\nHistory Department", "", "07700 900789"},
 		{"Please hold Emma.\n\n", "-- \nOli Quinn\nHome: 12 Larkspur Lane", "", "12 Larkspur Lane"},

@@ -94,7 +94,7 @@ func TestRoundTrip(t *testing.T) {
 // Mail resumes without loss or duplicates after credential failures, throttling, a moved folder, a
 // UIDVALIDITY change and a connection limit.
 func TestRoundTripWithFaults(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	for name, start := range sites() {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

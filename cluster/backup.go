@@ -28,9 +28,9 @@ const SavingDir = "saving"
 // legacyExportGlob matches exports that early releases left in the data directory when killed.
 const legacyExportGlob = "export-[0-9]*.zip"
 
-// Saved is an immutable snapshot of the desk at one log index: a copy of the database, plus hard
+// SavedState is an immutable snapshot of the desk at one log index: a copy of the database, plus hard
 // links to the files that it references.
-type Saved struct {
+type SavedState struct {
 	Dir        string // to be removed by the caller
 	Database   string // path
 	Desk       string // the desk's id
@@ -41,11 +41,11 @@ type Saved struct {
 }
 
 // Path returns the path of the file with hash h in the snapshot.
-func (s *Saved) Path(h blob.Hash) string { return filepath.Join(s.Dir, h.String()) }
+func (s *SavedState) Path(h blob.Hash) string { return filepath.Join(s.Dir, h.String()) }
 
 // Save takes an online snapshot inside the data directory. It fetches files that this node lacks
 // from its peers.
-func (c *Cluster) Save(ctx context.Context, progress func(what string, done, total int)) (_ *Saved, err error) {
+func (c *Cluster) Save(ctx context.Context, progress func(what string, done, total int)) (_ *SavedState, err error) {
 	if err := c.ensureDeskID(ctx); err != nil {
 		return nil, err
 	}
@@ -64,7 +64,7 @@ func (c *Cluster) Save(ctx context.Context, progress func(what string, done, tot
 		return nil, fmt.Errorf("copy the database: %w", err)
 	}
 
-	s := &Saved{}
+	s := &SavedState{}
 	s.Dir, err = os.MkdirTemp(base, "")
 	if err != nil {
 		return nil, fmt.Errorf("copy the database: %w", err)
@@ -110,7 +110,7 @@ func (c *Cluster) ensureDeskID(ctx context.Context) error {
 }
 
 // readMetadata fills in s from the copied database and returns the hashes of its files.
-func (s *Saved) readMetadata() (hashes []blob.Hash, err error) {
+func (s *SavedState) readMetadata() (hashes []blob.Hash, err error) {
 	err = store.Read(s.Database, func(src desk.ReadTx) (err error) {
 		at := desk.CurrentCursor(src)
 		s.Seq = at.Seq
@@ -128,7 +128,7 @@ func (s *Saved) readMetadata() (hashes []blob.Hash, err error) {
 }
 
 // linkFiles hard-links the files into the snapshot.
-func (c *Cluster) linkFiles(ctx context.Context, s *Saved, hashes []blob.Hash, progress func(what string, done, total int)) error {
+func (c *Cluster) linkFiles(ctx context.Context, s *SavedState, hashes []blob.Hash, progress func(what string, done, total int)) error {
 	for i, h := range hashes {
 		if err := ctx.Err(); err != nil {
 			return err

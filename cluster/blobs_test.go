@@ -311,7 +311,7 @@ func TestOpenBlobPullsOnDemand(t *testing.T) {
 
 // What comes from a peer is kept only when it is what the hash says; then the next one is asked.
 func TestOpenBlobFromADamagedNode(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	for how, harm := range map[string]func(data []byte) []byte{
 		"a bit turned": func(data []byte) []byte { data[len(data)/2] ^= 1; return data },
@@ -370,7 +370,7 @@ func TestScrubRefetchesDamagedFiles(t *testing.T) {
 
 // Files don't go through memory: 25 MB cost all three nodes together less than 8 MiB.
 func TestLargeFilesTakeLittleMemory(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	const size = 25_000_000
 	d := startDesk(t, 3, nil)
 	d.put("n0", 1, 1000)
@@ -409,7 +409,7 @@ func TestLargeFilesTakeLittleMemory(t *testing.T) {
 
 // A node that stops while files come and go lets all who wait go.
 func TestCloseDuringFileTransfers(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	d := startDesk(t, 3, nil)
 	var wg sync.WaitGroup

@@ -134,7 +134,7 @@ func TestClockBehindHistoryNeedsConfirmation(t *testing.T) {
 }
 
 func TestRunningClusterFollowsItsClocks(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	d := startClockDesk(t, 3)
 	for _, ahead := range []time.Duration{8 * time.Hour, 0} {

@@ -135,7 +135,7 @@ func TestThreeNodesForward(t *testing.T) {
 // Keyed commands are retried through the death of leaders and applied exactly once each; a node
 // that was away catches up.
 func TestKillLeadersUnderLoad(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	d := startDesk(t, 3, nil)
 	const writers = 12
@@ -248,7 +248,7 @@ func TestKillLeadersUnderLoad(t *testing.T) {
 // A node that was away for longer than the log reaches back gets a copy of the database, while
 // others write.
 func TestLaggingNodeInstallsSnapshot(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	d := startDesk(t, 3, func(c *Config) {
 		c.segment = 8 << 10 // entries cut off can be read as long as their file is there

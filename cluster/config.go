@@ -137,7 +137,7 @@ func (c *Config) check() error {
 
 	c.Reserve = cmp.Or(c.Reserve, DefaultReserve)
 	if c.freeSpace == nil {
-		c.freeSpace = disk.Free
+		c.freeSpace = disk.FreeSpace
 	}
 
 	if len(c.Peers) > 0 {

@@ -20,7 +20,7 @@ import (
 // The leader dies with an erasure hardly begun. The others go on with it and have nothing of the
 // person on their disks soon after; the one that was away has nothing either when it is ready.
 func TestErasedWhileANodeIsAway(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	d := startDesk(t, 3, nil)
 	gone := d.leader()

@@ -184,7 +184,7 @@ func TestUnreferencedFilesAreDeleted(t *testing.T) {
 // A node was away, or died between the commit and the removal, or gets a copy of the records: at
 // its start it has what its records say.
 func TestFilesAfterAStart(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	k := startChat(t, 3)
 	gone := k.put("n0", 1, 1000)

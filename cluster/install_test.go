@@ -63,7 +63,7 @@ func (x *installing) dropLog() {
 // A node that is killed at any step of the installation of a copy has afterwards what it had before
 // or what the copy has, whole, and goes on. It never goes back.
 func TestInstallInterruptedAtEachStep(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	const before, copied = 1, 31
 	for _, tc := range []struct {

@@ -83,7 +83,7 @@ func (d *testDesk) member(at, id string) membership.Member {
 }
 
 func TestADeskGrowsAndShrinksWithoutStopping(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	d := startGrowable(t, 3, func(c *Config) {
 		trouble := "look after " + c.ID
@@ -179,7 +179,7 @@ func TestLeaveSucceedsIfRemovalOvertakesReply(t *testing.T) {
 }
 
 func TestADeadNodeIsTakenOutAndReplaced(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	d := startGrowable(t, 4, nil)
 	d.grow("n1", "n2")
@@ -221,7 +221,7 @@ func TestADeadNodeIsTakenOutAndReplaced(t *testing.T) {
 
 // A machine that was admitted and never came is no member for ever. One that is only late is.
 func TestUnfinishedJoinExpires(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	var over atomic.Bool
 	lapse := func() time.Duration {

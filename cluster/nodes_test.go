@@ -216,7 +216,7 @@ func TestATermKnowsItsStart(t *testing.T) {
 
 // Stamps never go back, whatever the wall clock of the next leader says.
 func TestStampsNeverGoBack(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	offset := map[string]time.Duration{"n0": time.Hour, "n1": -time.Hour, "n2": 0}
 	d := startDesk(t, 3, func(c *Config) {

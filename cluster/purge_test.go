@@ -30,7 +30,7 @@ func TestErasedWordIsGone(t *testing.T) {
 // A node that is behind when the others purge their logs gets a copy, and never sees the event of
 // the redaction.
 func TestErasedWordIsGoneAfterACopy(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	erasedWordIsGone(t, true)
 }

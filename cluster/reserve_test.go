@@ -119,7 +119,7 @@ func TestReserveOnOneNode(t *testing.T) {
 // A full node that leads hands over, and the desk goes on without a refusal. A full follower
 // changes nothing.
 func TestReserveHandsOver(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	x := newDisks("n0", "n1", "n2")
 	d := startDesk(t, 3, x.tune)

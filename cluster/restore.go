@@ -140,7 +140,7 @@ func (r *restore) begin() error {
 }
 
 func (r *restore) clear() error {
-	err := disk.Empty(r.staged(""))
+	err := disk.RemoveContents(r.staged(""))
 	return errors.Join(err, os.RemoveAll(filepath.Join(r.dir, filesDir)), os.RemoveAll(filepath.Join(r.dir, store.File)))
 }
 

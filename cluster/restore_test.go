@@ -121,7 +121,7 @@ func (d *testDesk) hasSetting(id, name string) bool {
 // A backup that is made while the desk is written to holds a state that the desk had; restored it
 // is a new desk that has everything, goes on, and outlives its starts.
 func TestBackupWhileWritingIsRestored(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	d := startDesk(t, 3, nil)
 	leader := d.leader()
@@ -224,7 +224,7 @@ func (d *testDesk) assertVerifies(id string) {
 
 // A restore that ends after any step isn't taken for a desk, and can be done again.
 func TestInterruptedRestore(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	d := startDesk(t, 1, nil)
 	d.do("n0", reference())
@@ -284,7 +284,7 @@ func stop(t *testing.T, b *backup.Backup, dir, step string) {
 
 // The first start of a restored desk may be interrupted too.
 func TestInterruptedFirstStart(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	d := startDesk(t, 1, nil)
 	d.do("n0", setting("kept", "x"))
@@ -432,7 +432,7 @@ func TestCompareDigests(t *testing.T) {
 	leader := d.leader()
 	for _, id := range []string{leader, d.other(leader)} {
 		all, err := d.nodes[id].Consensus.CompareDigests(t.Context())
-		if err != nil || len(all) != 3 || len(consensus.Differing(all)) > 0 {
+		if err != nil || len(all) != 3 || len(consensus.DivergedNodes(all)) > 0 {
 			t.Fatalf("on %s: %v, %v", id, all, err)
 		}
 
@@ -443,7 +443,7 @@ func TestCompareDigests(t *testing.T) {
 		}
 	}
 
-	if got := consensus.Differing([]consensus.NodeDigest{{ID: "a", Check: 1, Digest: []byte("x")}, {ID: "b", Check: 1, Digest: []byte("y")}, {ID: "c"}}); len(got) != 1 || got[0] != "b" {
+	if got := consensus.DivergedNodes([]consensus.NodeDigest{{ID: "a", Check: 1, Digest: []byte("x")}, {ID: "b", Check: 1, Digest: []byte("y")}, {ID: "c"}}); len(got) != 1 || got[0] != "b" {
 		t.Errorf("differing: %v", got)
 	}
 

@@ -311,7 +311,7 @@ func TestPurgeWhileANodeIsAway(t *testing.T) {
 // entry was there, the node refuses. Where the database went back too, raft-wal drops appends from
 // the first bad one on, or refuses: what is left is a beginning of what was written.
 func TestTornEnd(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	d := startDesk(t, 1, nil)
 	dir := filepath.Join(d.dir, "n0")

@@ -416,7 +416,7 @@ func TestEraseDoesNotWriteToIdleShard(t *testing.T) {
 }
 
 func TestRebuildUnderLoad(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := open(t)
 	d.addMessages("fee old")
 	ctx, cancel := context.WithCancel(context.Background())

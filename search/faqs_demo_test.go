@@ -86,7 +86,7 @@ func judgeFAQs(f *FAQs, all []demoQuestion, before, after string) (first, shown,
 // inside polite sentences. It prints how often the right FAQ comes first and is shown, and fails
 // where a figure has fallen clearly.
 func TestQuestionsFindTheirFAQ(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	f := NewFAQs(nil)
 	f.Set(demoFAQs(t))
 	for _, tc := range []struct {

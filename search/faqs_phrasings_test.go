@@ -15,7 +15,7 @@ import (
 // was asked, and asks those of the other, which was written apart from it. It prints how much that
 // helps, and fails where it has stopped to.
 func TestPhrasingsHelpOthers(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	learnt := map[string][]string{}
 	for _, q := range demoQuestions(t, "questions.txt") {
 		learnt[q.answer] = append(learnt[q.answer], desk.RemovePersonalData(q.text))

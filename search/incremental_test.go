@@ -219,7 +219,7 @@ func (d *randomDesk) changeTicket(id, text, email string) {
 var indexSeeds = flag.Uint64("seeds", 4, "how many seeds TestIncrementalIndexEqualsRebuilt runs")
 
 func TestIncrementalIndexEqualsRebuilt(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	accepted := map[string]int{}
 	for seed := range *indexSeeds {
 		d := &randomDesk{testDesk: newTestDesk(t), rand: rand.New(rand.NewPCG(seed, 0)), accepted: accepted}

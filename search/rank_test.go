@@ -221,7 +221,7 @@ func TestSynonyms(t *testing.T) {
 }
 
 func TestQueryCostIsBounded(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := open(t)
 	docs := syntheticLines(3000, 5)
 	d.add(docs...)

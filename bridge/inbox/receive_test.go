@@ -361,7 +361,7 @@ func (g *gauge) Put(_ context.Context, r io.Reader, _ int64) (hash string, size 
 
 // A 40 MB message is spooled to disk instead of being held in memory.
 func TestLargeMail(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	r := newRig(t)
 	g := &gauge{}
 	r.inbox.blobs = g // the tests' own blobs are memory

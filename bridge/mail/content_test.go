@@ -150,7 +150,7 @@ func TestRequestBelowARuleIsShown(t *testing.T) {
 }
 
 func TestUneditedQuotesLoseRemovedText(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	for _, c := range [][]string{ // a message, and what was removed from it
 		{"Hello,\n\nI am locked out.\nMy PIN is 48213 and it used to work.\nCan you help?", "48213"},
 		{"My password is Tr0ub4dor&3!", "Tr0ub4dor&3!"},

@@ -281,7 +281,7 @@ func TestQuoteOfAnotherEmailIsNotSent(t *testing.T) {
 
 // The comparison holds no untouched quote that is sent without it, and finds an answer in every quote.
 func TestQuoteComparisonWithEveryClient(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	for _, c := range append(mailtest.Clients(), mailtest.RareClients()...) {
 		for _, text := range []string{notification, caution + notification + "\n\nTop for research", changed("home?", "home? Never.")} {
 			plain, page := c.Answer("Good question.", mailtest.Sent{

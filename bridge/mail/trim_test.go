@@ -228,7 +228,7 @@ func processorTime(t *testing.T) time.Duration {
 }
 
 func TestTrimTextIsLinear(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	for name, unit := range map[string]string{
 		"introductions": "On Tue, 3 Feb 2026 at 14:05, Main Library <help@library.example> wrote:\n",
 		"half of one":   "On Tue, 3 Feb 2026 at 14:05, Main Library <help@library.example>\n",
@@ -252,7 +252,7 @@ func TestTrimTextIsLinear(t *testing.T) {
 }
 
 func TestTrimHTMLIsLinear(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	for name, unit := range map[string]string{
 		"open elements":     "<div class=gmail_quote>x",
 		"open quotes":       "<blockquote type=cite>x<br>",

@@ -52,7 +52,7 @@ func StartDovecot(t testing.TB, settings ...string) *Dovecot {
 
 	owner, err := user.Lookup("mail") // an account that every Debian has
 	if err != nil {
-		testenv.Missing(t, "there is no user called mail")
+		testenv.SkipMissing(t, "there is no user called mail")
 	}
 
 	d.uid, d.gid = mustAtoi(t, owner.Uid), mustAtoi(t, owner.Gid)

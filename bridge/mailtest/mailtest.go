@@ -30,7 +30,7 @@ func Need(t testing.TB, programs ...string) {
 	testenv.NeedRealClock(t)
 	for _, p := range programs {
 		if lookPath(p) == "" {
-			testenv.Missing(t, p+" is not installed")
+			testenv.SkipMissing(t, p+" is not installed")
 		}
 	}
 }
@@ -40,7 +40,7 @@ func needServer(t testing.TB, programs ...string) {
 	t.Helper()
 	Need(t, programs...)
 	if os.Getuid() != 0 {
-		testenv.Missing(t, "the mail servers can be started by root only")
+		testenv.SkipMissing(t, "the mail servers can be started by root only")
 	}
 }
 

@@ -124,7 +124,7 @@ func createStaging(dir string) (partial string, release func(), err error) {
 	if err := disk.Lock(f); err != nil {
 		return "", nil, errors.Join(fmt.Errorf("another backup is being written to %s; wait for it", dir), f.Close())
 	}
-	if err := disk.Empty(partial); err != nil {
+	if err := disk.RemoveContents(partial); err != nil {
 		return "", nil, errors.Join(fmt.Errorf("clean up interrupted backup: %w", err), disk.Unlock(f))
 	}
 

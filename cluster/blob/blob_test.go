@@ -676,10 +676,10 @@ func TestReserve(t *testing.T) {
 }
 
 func TestFreeSpace(t *testing.T) {
-	if n, err := disk.Free(t.TempDir()); err != nil || n <= 0 {
+	if n, err := disk.FreeSpace(t.TempDir()); err != nil || n <= 0 {
 		t.Errorf("got %d free bytes, %v, want more than 0", n, err)
 	}
-	if _, err := disk.Free(filepath.Join(t.TempDir(), "nowhere")); !errors.Is(err, fs.ErrNotExist) {
+	if _, err := disk.FreeSpace(filepath.Join(t.TempDir(), "nowhere")); !errors.Is(err, fs.ErrNotExist) {
 		t.Errorf("nowhere: %v", err)
 	}
 }

@@ -50,7 +50,7 @@ type Store struct {
 // Open opens or creates the store in dir and removes partial writes. The caller must ensure that no
 // other process uses the directory.
 func Open(dir string) (*Store, error) {
-	s := &Store{dir: dir, reserve: Reserve, free: disk.Free, now: time.Now, pins: map[Hash]time.Time{}}
+	s := &Store{dir: dir, reserve: Reserve, free: disk.FreeSpace, now: time.Now, pins: map[Hash]time.Time{}}
 	for _, name := range []string{incomingDir, quarantineDir} {
 		if err := os.MkdirAll(filepath.Join(dir, name), 0o700); err != nil {
 			return nil, fmt.Errorf("create file store: %w; change the owner of %s", err, dir)
@@ -60,7 +60,7 @@ func Open(dir string) (*Store, error) {
 	if err := errors.Join(disk.SyncDir(dir), disk.SyncDir(filepath.Dir(dir))); err != nil {
 		return nil, err
 	}
-	if err := disk.Empty(filepath.Join(dir, incomingDir)); err != nil {
+	if err := disk.RemoveContents(filepath.Join(dir, incomingDir)); err != nil {
 		return nil, fmt.Errorf("clean up file store: %w", err)
 	}
 	return s, s.createScrubFile()

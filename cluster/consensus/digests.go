@@ -279,9 +279,9 @@ func (n *Node) requestCheck(has, wanted uint64) {
 	}
 }
 
-// Differing returns the nodes whose records differ from the first one's. It ignores nodes that
+// DivergedNodes returns the nodes whose records differ from the first one's. It ignores nodes that
 // didn't answer.
-func Differing(all []NodeDigest) (out []string) {
+func DivergedNodes(all []NodeDigest) (out []string) {
 	for _, w := range all {
 		if len(w.Digest) > 0 && w.Check == all[0].Check && !bytes.Equal(w.Digest, all[0].Digest) {
 			out = append(out, w.ID)

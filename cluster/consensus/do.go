@@ -120,5 +120,5 @@ func (n *Node) awaitRetry(ctx context.Context, changed <-chan struct{}, pause ti
 	if n.ctx.Err() != nil || n.life.HasFailed() {
 		return Stopping()
 	}
-	return GaveUp(ctx)
+	return ContextError(ctx)
 }

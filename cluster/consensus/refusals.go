@@ -22,8 +22,8 @@ func NoQuorum() error { return &desk.Error{Code: desk.NoQuorum} }
 // Stopping returns the error for a request to a node that is shutting down.
 func Stopping() error { return &desk.Error{Code: desk.Stopping} }
 
-// GaveUp returns ctx.Err(), mapping an exceeded deadline to NoQuorum.
-func GaveUp(ctx context.Context) error {
+// ContextError returns ctx.Err(), mapping an exceeded deadline to NoQuorum.
+func ContextError(ctx context.Context) error {
 	err := ctx.Err()
 	if errors.Is(err, context.DeadlineExceeded) {
 		return NoQuorum()

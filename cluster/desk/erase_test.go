@@ -152,7 +152,7 @@ var notTexts = strings.Fields(`
 
 // A person with very many chats is erased in many small steps, and what is told before is what is done.
 func TestErasureRunsInBatches(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	const many = 600
 	s := desktest.NewCurrentStore()
 	must(t, s.Library())

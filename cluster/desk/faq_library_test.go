@@ -84,7 +84,7 @@ func TestFAQsFollowTheChat(t *testing.T) {
 
 // At term's end each director sees give and take, months after the chats have lost the patrons' words.
 func TestStatisticsCountPartnerHelp(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	s := newConsortium(t)
 	begin := s.Now()
 	must(t, errors.Join(s.Connect("nils"), s.Connect("sam")))

@@ -293,7 +293,7 @@ func TestOutgoingMailWaitsForItsTime(t *testing.T) {
 // A mail that the front end has tidied is accepted, whatever a stranger put in it, and fits into a
 // command.
 func TestTidyMailsAreAccepted(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	s := newTestStore(t)
 	long := strings.Repeat("\x00é\r\n\xff", 40_000)
 	x := &desk.IngestMail{

@@ -259,7 +259,7 @@ func (m *Members) Removed(by string) {
 
 // freeBytes returns the free space for dir. It is at least 1, because 0 means unknown.
 func freeBytes(dir string) uint64 {
-	free, err := disk.Free(dir)
+	free, err := disk.FreeSpace(dir)
 	if err != nil {
 		return 0
 	}

@@ -32,8 +32,8 @@ type CA struct {
 	key  *ecdsa.PrivateKey
 }
 
-// Pair is a certificate with its private key, both PEM; the key is PKCS #8.
-type Pair struct{ Cert, Key []byte }
+// KeyPair is a certificate with its private key, both PEM; the key is PKCS #8.
+type KeyPair struct{ Cert, Key []byte }
 
 // NewCA creates an authority with a new P-256 key.
 func NewCA(name string, now time.Time) (*CA, error) {
@@ -60,7 +60,7 @@ func selfSign(t *x509.Certificate) (*CA, error) {
 }
 
 // LoadCA reads an authority that Pair returned.
-func LoadCA(p Pair) (*CA, error) {
+func LoadCA(p KeyPair) (*CA, error) {
 	c, _ := pem.Decode(p.Cert)
 	k, _ := pem.Decode(p.Key)
 	if c == nil || k == nil {
@@ -85,10 +85,10 @@ func LoadCA(p Pair) (*CA, error) {
 }
 
 // Pair returns the CA's certificate and private key for storage.
-func (a *CA) Pair() (Pair, error) { return pair(certificatePEM(a.cert.Raw), a.key) }
+func (a *CA) Pair() (KeyPair, error) { return pair(certificatePEM(a.cert.Raw), a.key) }
 
 // Node issues a node's certificate, for use as both TLS client and server.
-func (a *CA) Node(id string, now time.Time) (Pair, error) {
+func (a *CA) Node(id string, now time.Time) (KeyPair, error) {
 	return newPair(func(public *ecdsa.PublicKey) ([]byte, error) { return a.signNode(id, public, now) })
 }
 
@@ -105,23 +105,23 @@ func (a *CA) signNode(id string, public *ecdsa.PublicKey, now time.Time) ([]byte
 
 // Server issues a certificate for the web and XMPP servers. Hosts are DNS names (wildcards too) and
 // IP addresses.
-func (a *CA) Server(hosts []string, now time.Time) (Pair, error) {
+func (a *CA) Server(hosts []string, now time.Time) (KeyPair, error) {
 	if len(hosts) == 0 {
-		return Pair{}, errors.New("a server certificate needs a host name")
+		return KeyPair{}, errors.New("a server certificate needs a host name")
 	}
 	return newPair(func(public *ecdsa.PublicKey) ([]byte, error) { return a.signServer(hosts, public, now) })
 }
 
 // newPair generates a key and calls sign to issue its certificate.
-func newPair(sign func(*ecdsa.PublicKey) ([]byte, error)) (Pair, error) {
+func newPair(sign func(*ecdsa.PublicKey) ([]byte, error)) (KeyPair, error) {
 	key, err := newKey()
 	if err != nil {
-		return Pair{}, err
+		return KeyPair{}, err
 	}
 
 	cert, err := sign(&key.PublicKey)
 	if err != nil {
-		return Pair{}, err
+		return KeyPair{}, err
 	}
 	return pair(cert, key)
 }
@@ -194,9 +194,9 @@ func privateKeyPEM(key *ecdsa.PrivateKey) ([]byte, error) {
 	return pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: der}), err
 }
 
-func pair(cert []byte, key *ecdsa.PrivateKey) (Pair, error) {
+func pair(cert []byte, key *ecdsa.PrivateKey) (KeyPair, error) {
 	encoded, err := privateKeyPEM(key)
-	return Pair{Cert: cert, Key: encoded}, err
+	return KeyPair{Cert: cert, Key: encoded}, err
 }
 
 // nodeOf returns the node id in a certificate; "" if it isn't a node's.

@@ -24,18 +24,18 @@ type Identity struct {
 
 // NewIdentity reads a node's certificate and the authority's, both PEM. The certificate must be
 // that of node id.
-func NewIdentity(id string, ca []byte, p Pair) (*Identity, error) {
+func NewIdentity(id string, ca []byte, p KeyPair) (*Identity, error) {
 	return newIdentity(id, ca, p, false)
 }
 
 // NewDeskIdentity is like NewIdentity for a CA that the desk created. It ignores the end dates of its
 // trusted CAs and of node certificates. Every node has the CA's key and could issue itself another
 // certificate, so these dates would stop only the desk's own nodes.
-func NewDeskIdentity(id string, ca []byte, p Pair) (*Identity, error) {
+func NewDeskIdentity(id string, ca []byte, p KeyPair) (*Identity, error) {
 	return newIdentity(id, ca, p, true)
 }
 
-func newIdentity(id string, ca []byte, p Pair, deskCA bool) (*Identity, error) {
+func newIdentity(id string, ca []byte, p KeyPair, deskCA bool) (*Identity, error) {
 	cert, err := tls.X509KeyPair(p.Cert, p.Key)
 	if err != nil {
 		return nil, fmt.Errorf("read the node's certificate: %w", err)

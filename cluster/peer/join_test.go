@@ -128,7 +128,7 @@ func TestJoin(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := NewIdentity("n1", got.CA, Pair{Cert: got.Cert, Key: key}); err != nil {
+	if _, err := NewIdentity("n1", got.CA, KeyPair{Cert: got.Cert, Key: key}); err != nil {
 		t.Errorf("the certificate: %v", err)
 	}
 

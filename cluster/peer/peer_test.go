@@ -504,7 +504,7 @@ func TestCAIsKept(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	for _, bad := range []Pair{{}, {Cert: pair.Cert}, {Cert: pair.Cert, Key: b.Key}, {Cert: node.Cert, Key: node.Key}} {
+	for _, bad := range []KeyPair{{}, {Cert: pair.Cert}, {Cert: pair.Cert, Key: b.Key}, {Cert: node.Cert, Key: node.Key}} {
 		if _, err := LoadCA(bad); err == nil {
 			t.Error("a broken pair passes")
 		}

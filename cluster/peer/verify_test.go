@@ -51,7 +51,7 @@ func TestExpiredCertificatesGetTheOtherChecks(t *testing.T) {
 	if err := errors.Join(errOwn, errOther); err != nil {
 		t.Fatal(err)
 	}
-	must := func(p Pair, err error) Pair {
+	must := func(p KeyPair, err error) KeyPair {
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -63,7 +63,7 @@ func TestExpiredCertificatesGetTheOtherChecks(t *testing.T) {
 	}
 
 	for name, c := range map[string]struct {
-		pair     Pair
+		pair     KeyPair
 		accepted bool
 	}{
 		"a member":            {must(own.Node("n1", issued)), true},

@@ -27,7 +27,7 @@ const contents = 40
 // Whatever goes wrong, as long as it ends: a file that a record refers to is on a majority, in the
 // end on every node, and nothing else is.
 func TestFilesUnderFaults(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	s := seed()
 	t.Logf("seed %d: go test ./cluster/sim -run TestFilesUnderFaults -sim.seed %d", s, s)

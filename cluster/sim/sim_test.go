@@ -65,7 +65,7 @@ func TestFaults(t *testing.T) {
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			if tc.name != "three nodes" {
-				testenv.Long(t)
+				testenv.SkipIfShort(t)
 			}
 			t.Parallel()
 			s := seed()
@@ -188,7 +188,7 @@ func (c *workload) waitProgress() {
 // A leader whose disk hangs gives up after five seconds and is replaced, though its disk never
 // comes back.
 func TestHangingLeaderIsReplaced(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	w := newWorld(t, 3, seed(), nil)
 	c := startWorkload(w, 4, 1)
@@ -212,7 +212,7 @@ func TestHangingLeaderIsReplaced(t *testing.T) {
 
 // A disk that fails ends its node, and the others go on.
 func TestFailingLeaderIsReplaced(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	w := newWorld(t, 3, seed(), nil)
 	c := startWorkload(w, 4, 1)

@@ -21,7 +21,7 @@ import (
 // During a checkpoint a power cut can leave the log as it was synced, and any of the pages written
 // to the database since. The two make a whole database, with all that was committed before.
 func TestPowerCutDuringCheckpoint(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	s := open(t, t.TempDir())
 	index := uint64(0)
 	write := func() {
@@ -95,7 +95,7 @@ func TestPowerCutDuringCheckpoint(t *testing.T) {
 
 // Checkpoints run while others write and read, so that it doesn't grow with what is written.
 func TestCheckpointsWhileOthersWrite(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	s := open(t, t.TempDir())
 	ctx, stop := context.WithCancel(context.Background())
 	read := make(chan error, 1)
@@ -152,7 +152,7 @@ func TestCheckpointsWhileOthersWrite(t *testing.T) {
 
 // Who reads for long has the write-ahead log grow. It doesn't stay so when they are done.
 func TestLargeWALIsTruncated(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	s := open(t, t.TempDir())
 	s.stopCheckpoints() // the test runs the checkpoints: one beside it would be a reader, too, and keep the log from beginning anew
 	size := func() int64 {

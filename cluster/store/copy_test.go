@@ -87,7 +87,7 @@ func TestInstallRefusesADamagedCopy(t *testing.T) {
 // A copy is one state, however much is written meanwhile; and readers see one state across an
 // exchange of the file.
 func TestCopyAndInstallUnderLoad(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	from := open(t, t.TempDir())
 	to := open(t, t.TempDir())
 	fill(t, from, 1, "1")

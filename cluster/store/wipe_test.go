@@ -60,7 +60,7 @@ func fileHasErasedWord(t *testing.T, s *Store) bool {
 }
 
 func TestWipeRemovesCopiesLeftByRebalancing(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	s := open(t, t.TempDir())
 	leftovers := 0
 	for seed := range uint64(20) {

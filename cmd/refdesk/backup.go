@@ -37,7 +37,7 @@ func runBackup(ctx context.Context, in *invocation) error {
 		r, err := backups.Rotate(ctx, in.dir, target, *key, *keep, in.progress.update)
 		in.progress.end()
 		if r.Dir != "" {
-			err = errors.Join(err, setup.HandOver(target, filepath.Base(r.Dir)))
+			err = errors.Join(err, setup.ChownToDirOwner(target, filepath.Base(r.Dir)))
 		}
 		if err != nil {
 			return err

@@ -26,7 +26,7 @@ func defaultFirstZone(ctx context.Context, in *invocation, d *desk.Department) e
 	}
 
 	zone := config.MachineZone()
-	alwaysOpen := rota.FormatHours(d.Hours) == rota.FormatHours(rota.Always())
+	alwaysOpen := rota.FormatHours(d.Hours) == rota.FormatHours(rota.AlwaysOpen())
 	if zone == time.UTC && len(d.Hours) > 0 && !alwaysOpen {
 		return usagef("opening hours need the library's time zone, and this machine's is UTC or unknown; " +
 			"add --time-zone, such as --time-zone America/Chicago or --time-zone UTC")

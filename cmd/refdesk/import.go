@@ -33,7 +33,7 @@ type fileFlags struct {
 	noInput bool
 	strict  bool
 	saveAs  string // where to write the mapping
-	names   sheet.Names
+	names   sheet.Headings
 	mapping *importMapping
 
 	grantsAccess bool // see importCommand.grantsAccess
@@ -41,7 +41,7 @@ type fileFlags struct {
 
 // importFlags defines and parses the flags that all imports have. want describes the file for the
 // error message.
-func (in *invocation) importFlags(names sheet.Names, want string) (f fileFlags, err error) {
+func (in *invocation) importFlags(names sheet.Headings, want string) (f fileFlags, err error) {
 	var columns, values, answers []string
 	in.flags.BoolVar(&f.dryRun, "dry-run", false, "show how the file is parsed and what would change, without importing it")
 	in.listFlag(&columns, "map",
@@ -107,15 +107,15 @@ func (c importCommand) run(ctx context.Context, in *invocation) error {
 
 	f.grantsAccess = c.grantsAccess()
 	a.Name = filepath.Base(f.name)
-	send := func(given sheet.Given, dryRun bool) (adminapi.ImportResult, error) {
+	send := func(overrides sheet.Overrides, dryRun bool) (adminapi.ImportResult, error) {
 		defer in.progress.end()
-		a.Columns = given
+		a.Columns = overrides
 		a.Try = dryRun
 		return adminapi.Import(ctx, in.dir, data, a, in.progress.update)
 	}
 
-	preview := func(given sheet.Given) (sheet.Report, error) {
-		r, err := send(given, true)
+	preview := func(overrides sheet.Overrides) (sheet.Report, error) {
+		r, err := send(overrides, true)
 		return r.Report, err
 	}
 	if err := in.settleMapping(ctx, f, preview); err != nil {

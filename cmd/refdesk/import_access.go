@@ -25,8 +25,8 @@ func (c importCommand) checkAccess(in *invocation, f fileFlags, preview previewF
 		return nil
 	}
 
-	given := f.mapping.given()
-	report, err := preview(given)
+	overrides := f.mapping.given()
+	report, err := preview(overrides)
 	switch {
 	case err != nil && f.dryRun:
 		return nil // the dry run reports it
@@ -35,7 +35,7 @@ func (c importCommand) checkAccess(in *invocation, f fileFlags, preview previewF
 		return fmt.Errorf("%s: %w", f.name, f.withMappingHint(err, report))
 	}
 
-	questions := accessQuestions(report, given, preview)
+	questions := accessQuestions(report, overrides, preview)
 	switch {
 	case questions == "":
 		return nil
@@ -52,9 +52,9 @@ func (c importCommand) checkAccess(in *invocation, f fileFlags, preview previewF
 
 // accessQuestions lists the undecided columns that may restrict access, and the values that are only
 // assumed to allow it, with the flags for each answer. Every line starts with a newline.
-func accessQuestions(r sheet.Report, given sheet.Given, preview previewFunc) string {
+func accessQuestions(r sheet.Report, overrides sheet.Overrides, preview previewFunc) string {
 	var out strings.Builder
-	for _, heading := range r.UnmappedColumns(given) {
+	for _, heading := range r.UnmappedColumns(overrides) {
 		if r.MayHold(heading) != sheet.GroupField {
 			continue
 		}
@@ -63,7 +63,7 @@ func accessQuestions(r sheet.Report, given sheet.Given, preview previewFunc) str
 		fmt.Fprintf(&out, "\n  if it does not, add --map %s", quoteChoice(heading+"="))
 		fmt.Fprintf(&out, "\n  if it does, add --map %s", quoteChoice(heading+"="+sheet.GroupField))
 
-		asGroup := maps.Clone(given)
+		asGroup := maps.Clone(overrides)
 		asGroup[sheet.Key(heading)] = sheet.GroupField
 		trial, _ := preview(asGroup) // it lists the values even if no row is left to import
 		for _, c := range trial.Values {

@@ -23,7 +23,7 @@ func (m *importMapping) setAnswer(answer string) error {
 }
 
 // answerHint lists the flags that answer a doubt.
-func answerHint(d sheet.Doubt) string {
+func answerHint(d sheet.OpenQuestion) string {
 	var flags []string
 	for _, o := range d.Options {
 		flags = append(flags, fmt.Sprintf("--answer %s=%s (%s)", d.ID, o.ID, o.Label))
@@ -32,7 +32,7 @@ func answerHint(d sheet.Doubt) string {
 }
 
 // doubtsError is the refusal of a file whose doubts are open. It names each cause and its flags.
-func doubtsError(open []sheet.Doubt) error {
+func doubtsError(open []sheet.OpenQuestion) error {
 	var causes []string
 	for _, d := range open {
 		causes = append(causes, d.Cause+"; "+answerHint(d))
@@ -64,7 +64,7 @@ func (a *prompter) askDoubts(ctx context.Context, m *importMapping, r sheet.Repo
 }
 
 // askDoubt returns the ID of the chosen option, or "" if the user cancels.
-func (a *prompter) askDoubt(ctx context.Context, d sheet.Doubt) (string, error) {
+func (a *prompter) askDoubt(ctx context.Context, d sheet.OpenQuestion) (string, error) {
 	const cancel = "cancel"
 
 	fmt.Fprintf(a.out, "%s.\n", wording.Capitalize(d.Cause))

@@ -31,7 +31,7 @@ type importMapping struct {
 const maxMappingFile = 1 << 20
 
 // load adds the choices in a mapping file.
-func (m *importMapping) load(name string, names sheet.Names) error {
+func (m *importMapping) load(name string, names sheet.Headings) error {
 	data, err := readUpTo(name, maxMappingFile)
 	if err != nil {
 		return err
@@ -64,9 +64,9 @@ func (m *importMapping) load(name string, names sheet.Names) error {
 }
 
 // setColumn applies a choice of the form HEADING=FIELD.
-func (m *importMapping) setColumn(choice string, names sheet.Names) error {
-	given, err := names.Given([]string{choice})
-	for key, field := range given {
+func (m *importMapping) setColumn(choice string, names sheet.Headings) error {
+	overrides, err := names.Overrides([]string{choice})
+	for key, field := range overrides {
 		maps.DeleteFunc(m.Columns, func(heading, _ string) bool { return sheet.Key(heading) == key })
 		m.Columns[choice[:strings.LastIndexByte(choice, '=')]] = field
 	}
@@ -106,27 +106,27 @@ func (m *importMapping) checkNode(ctx context.Context, dir string) error {
 	return err
 }
 
-func (m *importMapping) given() sheet.Given {
-	given := sheet.Given{}
+func (m *importMapping) given() sheet.Overrides {
+	overrides := sheet.Overrides{}
 	if m.Encoding != "" {
-		given[sheet.EncodingKey] = m.Encoding
+		overrides[sheet.EncodingKey] = m.Encoding
 	}
 	for heading, field := range m.Columns {
-		given[sheet.Key(heading)] = field
+		overrides[sheet.Key(heading)] = field
 	}
 	for heading, values := range m.Values {
 		for text, choice := range values {
 			if choice != "" {
-				given[sheet.ValueKey(heading, text)] = choice
+				overrides[sheet.ValueKey(heading, text)] = choice
 			}
 		}
 	}
 	for id, choice := range m.Answers {
 		if choice != "" {
-			given[sheet.AnswerKey(id)] = choice
+			overrides[sheet.AnswerKey(id)] = choice
 		}
 	}
-	return given
+	return overrides
 }
 
 // check rejects invalid choices, and choices for a column that the file lacks or that is ignored.
@@ -200,9 +200,9 @@ func (m *importMapping) unused(r sheet.Report) (out []string) {
 
 // save writes the choices, the recognised columns, and a blank for each unmapped value and open doubt.
 func (m *importMapping) save(name string, r sheet.Report) error {
-	given := m.given()
+	overrides := m.given()
 	for _, c := range r.Columns {
-		if _, chosen := given[sheet.Key(c.Heading)]; !chosen && c.Holds != "" {
+		if _, chosen := overrides[sheet.Key(c.Heading)]; !chosen && c.Holds != "" {
 			m.Columns[c.Heading] = c.Holds
 		}
 	}
@@ -258,13 +258,15 @@ func unmappedNote(v *sheet.Value) string {
 	return " (not mapped)"
 }
 
-func fieldList(names sheet.Names) string { return strings.Join(slices.Sorted(maps.Keys(names)), ", ") }
+func fieldList(names sheet.Headings) string {
+	return strings.Join(slices.Sorted(maps.Keys(names)), ", ")
+}
 
 // withMappingHint says how to map the columns or values of a file that was rejected.
 func (f fileFlags) withMappingHint(err error, r sheet.Report) error {
 	switch {
 	case strings.Contains(err.Error(), "--dates"):
-	case errors.Is(err, sheet.ErrOpenDoubts):
+	case errors.Is(err, sheet.ErrOpenQuestions):
 		return doubtsError(r.OpenDoubts())
 	case r.MustChoose != "":
 		return fmt.Errorf("%w: add --map %q or --map %q", err, r.MustChoose+"="+r.MayHold(r.MustChoose), r.MustChoose+"=")
@@ -282,7 +284,7 @@ func (f fileFlags) withMappingHint(err error, r sheet.Report) error {
 const valueHint = `to map a value, add --value "HEADING=VALUE=CHOICE" or use --mapping`
 
 // newImportMapping combines a mapping file, if any, with --map and --value, which take precedence.
-func newImportMapping(names sheet.Names, file string, columns, values []string) (*importMapping, error) {
+func newImportMapping(names sheet.Headings, file string, columns, values []string) (*importMapping, error) {
 	m := &importMapping{Columns: map[string]string{}, Values: map[string]map[string]string{}, Answers: map[string]string{}}
 	if file != "" {
 		if err := m.load(file, names); err != nil {

@@ -18,11 +18,11 @@ import (
 func TestMappingPromptAndFile(t *testing.T) {
 	read := func(file string, columns, values []string) (*importMapping, *faqfile.Table) {
 		t.Helper()
-		m, err := newImportMapping(faqfile.Names(), file, columns, values)
+		m, err := newImportMapping(faqfile.Headings(), file, columns, values)
 		if err != nil {
 			t.Fatal(err)
 		}
-		table, err := faqfile.Read(strings.NewReader("Question,Answer,Tier\nA?,a,East\nB?,b,West\n"), faqfile.Options{Given: m.given(), Table: true})
+		table, err := faqfile.Read(strings.NewReader("Question,Answer,Tier\nA?,a,East\nB?,b,West\n"), faqfile.Options{Overrides: m.given(), Table: true})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -52,17 +52,17 @@ func TestMappingPromptAndFile(t *testing.T) {
 }
 
 func TestColumnsAreAskedAboutOnce(t *testing.T) {
-	m, _ := newImportMapping(faqfile.Names(), "", nil, nil)
+	m, _ := newImportMapping(faqfile.Headings(), "", nil, nil)
 	var out strings.Builder
 	prompt := &prompter{in: bufio.NewReader(strings.NewReader("Aera=topics\narea=topics\n")), out: &out}
 
 	for _, wantQuestion := range []bool{true, false} {
-		table, err := faqfile.Read(strings.NewReader("Question,Answer,Area,Tier\nA?,a,Maps,East\nB?,b,Fees,West\n"), faqfile.Options{Given: m.given(), Table: true})
+		table, err := faqfile.Read(strings.NewReader("Question,Answer,Area,Tier\nA?,a,Maps,East\nB?,b,Fees,West\n"), faqfile.Options{Overrides: m.given(), Table: true})
 		if strictErr := m.checkComplete(table.Report); (strictErr != nil) != wantQuestion {
 			t.Errorf("--strict: got %v, want an error: %t", strictErr, wantQuestion)
 		}
 
-		asked, err := prompt.askColumns(t.Context(), fileFlags{names: faqfile.Names(), mapping: m}, table.Report, err)
+		asked, err := prompt.askColumns(t.Context(), fileFlags{names: faqfile.Headings(), mapping: m}, table.Report, err)
 		if err != nil || asked != wantQuestion {
 			t.Fatalf("asked = %t, %v, want %t\n%s", asked, err, wantQuestion, &out)
 		}
@@ -73,7 +73,7 @@ func TestColumnsAreAskedAboutOnce(t *testing.T) {
 }
 
 func TestEnterDoesNotPublishAnAssumedGroup(t *testing.T) {
-	m, err := newImportMapping(faqfile.Names(), "", []string{"Group=group"}, nil)
+	m, err := newImportMapping(faqfile.Headings(), "", []string{"Group=group"}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

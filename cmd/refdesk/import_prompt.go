@@ -12,7 +12,7 @@ import (
 )
 
 // previewFunc reads a file without importing it. The report is also valid with an error.
-type previewFunc func(sheet.Given) (sheet.Report, error)
+type previewFunc func(sheet.Overrides) (sheet.Report, error)
 
 // settleMapping completes, checks and saves the mapping before an import. It asks only in a terminal,
 // and leaves errors in the file for the import to report.
@@ -77,10 +77,10 @@ func (in *invocation) settleMapping(ctx context.Context, f fileFlags, preview pr
 
 // askColumns asks one question about all unrecognised columns, and reports whether the mapping changed.
 func (a *prompter) askColumns(ctx context.Context, f fileFlags, r sheet.Report, fileErr error) (changed bool, err error) {
-	given := f.mapping.given()
-	headings := r.UnmappedColumns(given)
+	overrides := f.mapping.given()
+	headings := r.UnmappedColumns(overrides)
 	lacksField := fileErr != nil && len(r.Values) == 0
-	worthAsking := lacksField || f.strict || r.NeedsColumnReview(given)
+	worthAsking := lacksField || f.strict || r.NeedsColumnReview(overrides)
 	if len(headings) == 0 || !worthAsking || (fileErr != nil && strings.Contains(fileErr.Error(), "--dates")) {
 		return false, nil
 	}
@@ -120,7 +120,7 @@ func columnHint(field string) string {
 }
 
 // askColumnChoices reads the fields for any of the headings from one line.
-func (a *prompter) askColumnChoices(ctx context.Context, names sheet.Names, headings []string) (choices sheet.Given, err error) {
+func (a *prompter) askColumnChoices(ctx context.Context, names sheet.Headings, headings []string) (choices sheet.Overrides, err error) {
 	const question = "Which do you need? Type HEADING=FIELD, with semicolons between several."
 
 	_, err = a.ask(ctx, question, "none", func(answer string) (string, string) {
@@ -128,7 +128,7 @@ func (a *prompter) askColumnChoices(ctx context.Context, names sheet.Names, head
 			return "", ""
 		}
 
-		typed, err := names.Given(strings.Split(strings.Trim(answer, "; "), ";"))
+		typed, err := names.Overrides(strings.Split(strings.Trim(answer, "; "), ";"))
 		if err != nil {
 			return "", err.Error()
 		}

@@ -24,7 +24,7 @@ func runRecover(_ context.Context, in *invocation) error {
 	}
 
 	r, err := offline.Recover(cfg, *force)
-	if err := errors.Join(err, setup.HandOver(cfg.Desk.Dir, ".")); err != nil {
+	if err := errors.Join(err, setup.ChownToDirOwner(cfg.Desk.Dir, ".")); err != nil {
 		return err
 	}
 

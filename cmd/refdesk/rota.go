@@ -46,7 +46,7 @@ func rotaArgs(current desk.Rota, shifts []desk.Shift) adminapi.RotaSetArgs {
 
 // printCoverage prints who would be on duty and which opening hours would be unstaffed.
 func printCoverage(ctx context.Context, in *invocation, current desk.Rota, shifts []desk.Shift) error {
-	var o rota.Outlook
+	var o rota.DutyPreview
 	if err := in.call(ctx, "rota try", rotaArgs(current, shifts), &o); err != nil {
 		return err
 	}
@@ -64,7 +64,7 @@ func printCoverage(ctx context.Context, in *invocation, current desk.Rota, shift
 	return nil
 }
 
-func (in *invocation) printDays(days []rota.OutlookDay) {
+func (in *invocation) printDays(days []rota.DutyPreviewDay) {
 	for _, d := range days {
 		fmt.Fprintf(in.stdout, "  %-10s  %s\n", d.Day, cmp.Or(strings.Join(d.On, "; "), "nobody"))
 	}
@@ -74,7 +74,7 @@ func (in *invocation) printDays(days []rota.OutlookDay) {
 func rotaImport(ctx context.Context, in *invocation) error {
 	department := in.rotaFlag()
 	dates := in.datesFlag()
-	f, err := in.importFlags(rotafile.Names(), "a calendar (.ics), a spreadsheet (.csv, .xlsx)")
+	f, err := in.importFlags(rotafile.Headings(), "a calendar (.ics), a spreadsheet (.csv, .xlsx)")
 	if err != nil {
 		return err
 	}
@@ -95,10 +95,10 @@ func rotaImport(ctx context.Context, in *invocation) error {
 		return err
 	}
 
-	order := map[string]rota.DateOrder{"": rota.Unsure, "day": rota.DayFirst, "month": rota.MonthFirst}[*dates]
+	order := map[string]rota.DateOrder{"": rota.UnknownOrder, "day": rota.DayFirst, "month": rota.MonthFirst}[*dates]
 	var parsed rotafile.Imported
-	read := func(given sheet.Given) (_ sheet.Report, err error) {
-		options := rotafile.ImportOptions{Order: order, Given: given, Current: current.Rota.Shifts, Special: current.Special}
+	read := func(overrides sheet.Overrides) (_ sheet.Report, err error) {
+		options := rotafile.ImportOptions{Order: order, Overrides: overrides, Current: current.Rota.Shifts, Special: current.Special}
 		parsed, err = rotafile.Import(data, current.Department, current.Staff, time.Now(), options)
 		if _, ok := errors.AsType[*rota.AmbiguousDates](err); ok {
 			err = fmt.Errorf("%w; specify --dates day or --dates month", err)

@@ -52,7 +52,7 @@ func installSearchModel(ctx context.Context, in *invocation, from string) error 
 	if err != nil && from == "" {
 		err = fmt.Errorf("%w; try again, or see docs/operations/search-model.md to install without a download", err)
 	}
-	return errors.Join(err, setup.HandOver(in.dir, searcher.ModelDir))
+	return errors.Join(err, setup.ChownToDirOwner(in.dir, searcher.ModelDir))
 }
 
 // reloadSearchModel tells a running node about the change, and prints message.

@@ -40,7 +40,7 @@ func runServe(ctx context.Context, in *invocation) (err error) {
 		return err
 	}
 	// After a run as root, the service user must own the files again.
-	defer func() { err = errors.Join(err, setup.HandOver(cfg.Desk.Dir, ".")) }()
+	defer func() { err = errors.Join(err, setup.ChownToDirOwner(cfg.Desk.Dir, ".")) }()
 
 	var level slog.LevelVar
 	setLevel(&level, cfg)

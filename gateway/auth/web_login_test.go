@@ -143,7 +143,7 @@ func TestGuessesFromTheSameNetwork(t *testing.T) {
 
 // TestFloodOfMadeUpNames: from one network come only so many attempts, and another isn't held up.
 func TestFloodOfMadeUpNames(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	synctest.Test(t, func(t *testing.T) {
 		s, _ := newService(t)
 		store := webHashes{"ana": hashOf(t, right)}

@@ -153,7 +153,7 @@ func TestOutsiderHasNoChatAccess(t *testing.T) {
 }
 
 func TestLongBodiesAreReadInTime(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	_, c := newClaimedDesk(t)
 	const size = 256 << 10
 	began := time.Now()

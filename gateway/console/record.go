@@ -211,7 +211,7 @@ func parseAskedAt(text string, now time.Time) (at desk.Time, problem string) {
 	}
 
 	for _, candidate := range []string{text, now.Format(time.DateOnly) + " " + clock} {
-		if t, err := rota.ParseMoment(candidate, rota.Unsure, now.Location()); err == nil && endsWithClock.MatchString(text) {
+		if t, err := rota.ParseTimestamp(candidate, rota.UnknownOrder, now.Location()); err == nil && endsWithClock.MatchString(text) {
 			return max(desk.TimeOf(t), 1), "" // 0 would mean now
 		}
 	}

@@ -129,7 +129,7 @@ func TestScriptsAreSound(t *testing.T) {
 	}
 	for _, argv := range [][]string{{"pyflakes3"}, {"mypy", "--disallow-untyped-defs", "--ignore-missing-imports", "--cache-dir", t.TempDir()}} {
 		if _, err := exec.LookPath(argv[0]); err != nil {
-			testenv.Missing(t, "the scripts in search/meaning/distil are not checked: install "+argv[0])
+			testenv.SkipMissing(t, "the scripts in search/meaning/distil are not checked: install "+argv[0])
 		}
 		if out, err := testenv.CommandContext(t.Context(), argv[0], slices.Concat(argv[1:], scripts)...).CombinedOutput(); err != nil {
 			t.Errorf("running %s: %v\n%s", argv[0], err, out)

@@ -23,7 +23,7 @@ func Coverage(rd desk.Reader, d desk.Department, first, last desk.Day, now desk.
 		return nil, err
 	}
 
-	v := outlookData{shifts: onDuty(own), open: own.Open}
+	v := previewData{shifts: onDuty(own), open: own.Open}
 	v.addCover(rd, v.shifts, now)
 	for _, id := range d.AnsweredBy {
 		other, err := expandRange(rd, id, first-2, last+2) // it may be in another time zone
@@ -68,7 +68,7 @@ func expandRange(rd desk.Reader, department string, first, last desk.Day) (*desk
 	zone := Zone(found)
 	d := *found
 	d.TimeZone = zone.String()
-	special := SpecialOf(rd, department)
+	special := SpecialHoursOf(rd, department)
 	out := &desk.Calendar{}
 	for day := first; day <= last; day++ {
 		out.Open = append(out.Open, openOn(d, special, DateOf(day), zone)...)

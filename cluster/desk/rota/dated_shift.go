@@ -47,5 +47,5 @@ func ShiftKey(t desk.DatedShift) string { return fmt.Sprintf("%s/%d/%d", t.Staff
 // FormatShift formats a dated shift in local time, such as "Mon 14 Sep 9:00-13:00".
 func FormatShift(d *desk.Department, t desk.DatedShift) string {
 	minutes := t.Interval.To.Sub(t.Interval.From).Minutes()
-	return DateOf(t.Day).Format("Mon 2 Jan ") + Clock(t.From) + "-" + Clock(t.From+uint16(minutes))
+	return DateOf(t.Day).Format("Mon 2 Jan ") + FormatTimeOfDay(t.From) + "-" + FormatTimeOfDay(t.From+uint16(minutes))
 }

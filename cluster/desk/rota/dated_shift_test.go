@@ -26,7 +26,7 @@ func newSwapFixture(t *testing.T) *swapFixture {
 		ID:       "reference",
 		Name:     "Reference",
 		TimeZone: "Europe/Dublin",
-		Hours:    rota.Always(),
+		Hours:    rota.AlwaysOpen(),
 	}}
 
 	if err := s.Library(); err != nil {

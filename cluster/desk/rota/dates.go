@@ -19,11 +19,11 @@ import (
 // DateOrder is the order of day and month in numeric dates such as 3/2/2027.
 type DateOrder uint8
 
-// Date orders. With Unsure, the order is inferred from the data.
+// Date orders. With UnknownOrder, the order is inferred from the data.
 const (
-	Unsure     DateOrder = iota
-	DayFirst             // the 3rd of February
-	MonthFirst           // the 2nd of March
+	UnknownOrder DateOrder = iota
+	DayFirst               // the 3rd of February
+	MonthFirst             // the 2nd of March
 )
 
 // AmbiguousDates is the error for a date whose day/month order cannot be inferred.
@@ -49,7 +49,7 @@ func FormatLongDate(d desk.Day) string { return DateOf(d).Format("2 January 2006
 
 // ParseDate parses common date formats, such as 2026-12-24, 24.12.2026 and 24 December 2026. It
 // returns an *AmbiguousDates error if the day/month order is unclear.
-func ParseDate(text string) (desk.Day, error) { return ParseDateInOrder(text, Unsure) }
+func ParseDate(text string) (desk.Day, error) { return ParseDateInOrder(text, UnknownOrder) }
 
 // trailingTime matches a time of day after a date.
 var trailingTime = regexp.MustCompile(`[t ]\d{1,2}:\d{2}.*$`)
@@ -174,9 +174,9 @@ func MonthNamed(word string) int {
 	return 0
 }
 
-// OrderOf infers the day/month order of a column of dates. If no date settles it, it returns an
+// InferDateOrder infers the day/month order of a column of dates. If no date settles it, it returns an
 // *AmbiguousDates error for the first ambiguous one.
-func OrderOf(dates []string) (DateOrder, error) {
+func InferDateOrder(dates []string) (DateOrder, error) {
 	var samples DateSamples
 	for _, text := range dates {
 		samples.Add(0, text)
@@ -199,9 +199,9 @@ func (s *DateSamples) Add(line int, text string) {
 	}
 }
 
-// Order is like OrderOf, but its errors name the line.
+// Order is like InferDateOrder, but its errors name the line.
 func (s *DateSamples) Order() (DateOrder, error) {
-	order := Unsure
+	order := UnknownOrder
 	var ambiguity error
 	for _, sample := range *s {
 		text := sample.text
@@ -219,25 +219,25 @@ func (s *DateSamples) Order() (DateOrder, error) {
 			found = MonthFirst
 		}
 
-		if order != Unsure && found != order {
-			return Unsure, fmt.Errorf("%ssome dates have the day first and others the month, such as %s; write them all as 2026-12-24",
+		if order != UnknownOrder && found != order {
+			return UnknownOrder, fmt.Errorf("%ssome dates have the day first and others the month, such as %s; write them all as 2026-12-24",
 				linePrefix(sample.line), textutil.Clean(text))
 		}
 		order = found
 	}
 
-	if order != Unsure {
+	if order != UnknownOrder {
 		return order, nil
 	}
-	return Unsure, ambiguity
+	return UnknownOrder, ambiguity
 }
 
 // timeOfDay matches the time in a timestamp, with an optional UTC offset.
 var timeOfDay = regexp.MustCompile(`(?:^|[t ,])(\d{1,2}:\d{2})(?::(\d{2}))?(?:[.,]\d+)?( ?[ap]\.? ?m\.?)?(?: ?(?:utc|gmt)??(z|utc|gmt|[+-]\d{2}(?::?\d{2})?))?(?:$|[ ,])`)
 
-// ParseMoment parses a timestamp from an exported table. It uses zone unless the text has a UTC
+// ParseTimestamp parses a timestamp from an exported table. It uses zone unless the text has a UTC
 // offset. A missing time means midnight.
-func ParseMoment(text string, order DateOrder, zone *time.Location) (time.Time, error) {
+func ParseTimestamp(text string, order DateOrder, zone *time.Location) (time.Time, error) {
 	// Fast path: a transcript has such a timestamp for every message.
 	if at, err := time.Parse(time.DateTime, text); err == nil && len(text) == len(time.DateTime) && isPlausibleYear(at.Year()) {
 		return time.Date(at.Year(), at.Month(), at.Day(), at.Hour(), at.Minute(), at.Second(), 0, zone), nil

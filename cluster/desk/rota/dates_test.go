@@ -70,7 +70,7 @@ func TestDatesInAnySpelling(t *testing.T) {
 		}
 
 		sure := time.Date(2027, 3, 25, 0, 0, 0, 0, time.UTC).Format(format)
-		order, err := OrderOf([]string{text, sure})
+		order, err := InferDateOrder([]string{text, sure})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -80,7 +80,7 @@ func TestDatesInAnySpelling(t *testing.T) {
 	})
 }
 
-func TestParseMoment(t *testing.T) {
+func TestParseTimestamp(t *testing.T) {
 	dublin, err := time.LoadLocation("Europe/Dublin")
 	if err != nil {
 		t.Fatal(err)
@@ -91,20 +91,20 @@ func TestParseMoment(t *testing.T) {
 		"2026-07-14 17:02:33", "2026-07-14T16:02:33Z", "2026-07-14T16:02:33.120Z", "2026-07-14T18:02:33+02:00", "14.7.2026 17:02:33", "14/07/2026 05:02:33 PM",
 		"Tue, 14 Jul 2026 17:02:33", "July 14, 2026, 5:02:33 p.m.", "2026-07-14 16:02:33 UTC", "17:02:33 14 July 2026", "46217.710104",
 	} {
-		if got, err := ParseMoment(text, DayFirst, dublin); err != nil || !got.Equal(want) {
+		if got, err := ParseTimestamp(text, DayFirst, dublin); err != nil || !got.Equal(want) {
 			t.Errorf("ParseMoment(%q) = %s, %v, want %s", text, got.UTC(), err, want.UTC())
 		}
 	}
 
-	if got, err := ParseMoment("7/14/2026 17:02", Unsure, dublin); err != nil || !got.Equal(want.Truncate(time.Minute)) {
+	if got, err := ParseTimestamp("7/14/2026 17:02", UnknownOrder, dublin); err != nil || !got.Equal(want.Truncate(time.Minute)) {
 		t.Errorf("without seconds: %s, %v", got.UTC(), err)
 	}
-	if got, err := ParseMoment("14 July 2026", Unsure, dublin); err != nil || !got.Equal(time.Date(2026, 7, 13, 23, 0, 0, 0, time.UTC)) {
+	if got, err := ParseTimestamp("14 July 2026", UnknownOrder, dublin); err != nil || !got.Equal(time.Date(2026, 7, 13, 23, 0, 0, 0, time.UTC)) {
 		t.Errorf("without a time: %s, %v", got.UTC(), err)
 	}
 
 	for _, text := range []string{"", "17:02", "2026-07-14 17:75", "31.11.2026 10:00"} {
-		if got, err := ParseMoment(text, Unsure, dublin); err == nil {
+		if got, err := ParseTimestamp(text, UnknownOrder, dublin); err == nil {
 			t.Errorf("ParseMoment(%q) = %s, want an error", text, got)
 		}
 	}

@@ -46,7 +46,7 @@ func rotaStaff(shifts []desk.Shift, today desk.Day) (people []string) {
 // daysOff lists the staff without a shift on each of the department's next open days. now must be
 // in the department's time zone. Outside the rota's date range, no one counts as off.
 func daysOff(
-	d desk.Department, special []Special, shifts []desk.Shift, occurrences []Occurrence, now time.Time,
+	d desk.Department, special []SpecialHours, shifts []desk.Shift, occurrences []Occurrence, now time.Time,
 ) (days []desk.RotaDay) {
 	people := rotaStaff(shifts, desk.DayOf(now))
 	first, last := Span(shifts)

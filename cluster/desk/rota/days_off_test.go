@@ -65,7 +65,7 @@ func TestDaysOffAfterTheLastShift(t *testing.T) {
 		"another date ahead":         {daysAgo(300, -7), true},
 		"a series that ended":        {append(daysAgo(100), endedSeries), true},
 	} {
-		d := desk.Department{ID: "reference", TimeZone: "UTC", Hours: Always()}
+		d := desk.Department{ID: "reference", TimeZone: "UTC", Hours: AlwaysOpen()}
 		calendar, err := Expand(d, nil, append(c.shifts, daily), now)
 		if err != nil {
 			t.Fatal(err)

@@ -14,7 +14,7 @@ import (
 
 // Describe formats a shift's schedule, such as "mon-fri 9:00-13:00 until 2027-01-29".
 func Describe(shift *desk.Shift) string {
-	out := describeDays(shift) + " " + Clock(shift.From) + "-" + Clock(shift.To)
+	out := describeDays(shift) + " " + FormatTimeOfDay(shift.From) + "-" + FormatTimeOfDay(shift.To)
 	if single := shift.First == shift.Last; !single && shift.First != 0 {
 		out += " from " + FormatISODate(shift.First)
 	}
@@ -93,8 +93,8 @@ func ParseWeekdays(text string) (set uint8, err error) {
 	return set, nil
 }
 
-// Clock formats minutes since midnight as "9:05". Values past 24:00 wrap around.
-func Clock(minutes uint16) string {
+// FormatTimeOfDay formats minutes since midnight as "9:05". Values past 24:00 wrap around.
+func FormatTimeOfDay(minutes uint16) string {
 	if minutes > 1440 {
 		minutes -= 1440
 	}

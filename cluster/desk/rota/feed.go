@@ -18,9 +18,9 @@ const (
 	feedAfter  = 56
 )
 
-// Feed returns an iCalendar (RFC 5545) feed of an account's shifts in all departments visible to r,
+// CalendarFeed returns an iCalendar (RFC 5545) feed of an account's shifts in all departments visible to r,
 // from two weeks ago to eight weeks ahead. host makes the event UIDs globally unique.
-func Feed(r desk.Reader, account, name, host string, now time.Time) (string, error) {
+func CalendarFeed(r desk.Reader, account, name, host string, now time.Time) (string, error) {
 	cal := ics.NewCalendar()
 	cal.SetProductId("-//refdesk//rota//EN")
 	cal.SetMethod(ics.MethodPublish)

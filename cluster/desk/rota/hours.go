@@ -38,7 +38,7 @@ func dayAliases() [7]string {
 func ParseHours(text string, stored ...desk.OpeningSpan) (_ []desk.OpeningSpan, warnings []string, _ error) {
 	switch strings.ToLower(strings.TrimSpace(text)) {
 	case "always":
-		return Always(), nil, nil
+		return AlwaysOpen(), nil, nil
 	case "never", "":
 		return nil, nil, nil
 	}

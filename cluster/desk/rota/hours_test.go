@@ -26,7 +26,7 @@ func TestParseHours(t *testing.T) {
 		}
 	}
 
-	if got, _, err := ParseHours("always"); err != nil || !slices.Equal(Always(), got) {
+	if got, _, err := ParseHours("always"); err != nil || !slices.Equal(AlwaysOpen(), got) {
 		t.Errorf("always: %v %v", got, err)
 	}
 

@@ -10,7 +10,7 @@ import (
 	"refdesk/cluster/desk/rota"
 )
 
-func TestParseMomentFastPath(t *testing.T) {
+func TestParseTimestampFastPath(t *testing.T) {
 	zone, err := time.LoadLocation("America/Chicago")
 	if err != nil {
 		t.Fatal(err)
@@ -19,8 +19,8 @@ func TestParseMomentFastPath(t *testing.T) {
 	for _, day := range []string{"2026-03-08", "2026-11-01", "2026-02-29", "1970-01-02", "0026-01-02", "2201-01-02"} {
 		for hour := range 25 {
 			text := fmt.Sprintf("%s %02d:30:09", day, hour)
-			got, gotErr := rota.ParseMoment(text, rota.DayFirst, zone)
-			want, wantErr := rota.ParseMoment(text+" ", rota.DayFirst, zone) // the general path
+			got, gotErr := rota.ParseTimestamp(text, rota.DayFirst, zone)
+			want, wantErr := rota.ParseTimestamp(text+" ", rota.DayFirst, zone) // the general path
 			if !got.Equal(want) || (gotErr == nil) != (wantErr == nil) {
 				t.Errorf("%s: got %v, %v, want %v, %v", text, got, gotErr, want, wantErr)
 			}

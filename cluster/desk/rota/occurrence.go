@@ -23,7 +23,7 @@ type Occurrence struct {
 // last inclusive, skipping days when the department is closed. It fails if the time zone is
 // unknown.
 func OpenOccurrences(
-	d desk.Department, special []Special, shifts []desk.Shift, first, last desk.Day,
+	d desk.Department, special []SpecialHours, shifts []desk.Shift, first, last desk.Day,
 ) ([]Occurrence, error) {
 	zone, err := LoadZone(d)
 	if err != nil {
@@ -58,12 +58,12 @@ func OpenOccurrences(
 // ClosedOn reports whether a department has no hours that begin on a day, which cancels that day's shifts. A
 // department without opening hours never counts as closed, because its staff answer for other
 // departments.
-func ClosedOn(d desk.Department, special []Special, day desk.Day) bool {
+func ClosedOn(d desk.Department, special []SpecialHours, day desk.Day) bool {
 	return len(d.Hours) > 0 && len(hoursOn(d, special, DateOf(day))) == 0
 }
 
 // endsPreviousNight reports whether a shift on day begins during opening hours that began the day before.
-func endsPreviousNight(d desk.Department, special []Special, day desk.Day, shift *desk.Shift) bool {
+func endsPreviousNight(d desk.Department, special []SpecialHours, day desk.Day, shift *desk.Shift) bool {
 	return slices.ContainsFunc(ScheduleOn(d, special, day-1).Hours, func(h Hours) bool { return h.To > minutesPerDay+shift.From })
 }
 
@@ -127,6 +127,6 @@ func UTCOffsetOf(t time.Time) time.Duration {
 // the shifts of staff who have left. See desk.Reader.SkipsShifts.
 func WorkedOccurrences(rd desk.Reader, d desk.Department, shifts []desk.Shift, first, last desk.Day) ([]Occurrence, error) {
 	skips := rd.SkipsShifts(d.ID)
-	all, err := OpenOccurrences(d, SpecialOf(rd, d.ID), shifts, first, last)
+	all, err := OpenOccurrences(d, SpecialHoursOf(rd, d.ID), shifts, first, last)
 	return slices.DeleteFunc(all, func(o Occurrence) bool { return skips(o.Staff) }), err
 }

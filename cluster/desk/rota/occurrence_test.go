@@ -114,7 +114,7 @@ func TestPatternsOfDays(t *testing.T) {
 // Before its first day and after its last a rota says nothing: everybody is on, as without one.
 func TestRotaAppliesWithinItsDateRange(t *testing.T) {
 	now := time.Date(2026, 12, 17, 12, 0, 0, 0, time.UTC)
-	d := desk.Department{ID: "d", TimeZone: "Europe/Dublin", Hours: Always()}
+	d := desk.Department{ID: "d", TimeZone: "Europe/Dublin", Hours: AlwaysOpen()}
 	calendar, err := Expand(d, nil, []desk.Shift{{
 		Staff: "ana",
 		Days:  127,
@@ -166,7 +166,7 @@ func TestNobodyWorksOnClosedDays(t *testing.T) {
 		want  string
 	}{
 		"open on weekdays":         {weekdays, "22 23 24 28"},
-		"always open":              {Always(), "22 23 24 26 27 28"},
+		"always open":              {AlwaysOpen(), "22 23 24 26 27 28"},
 		"answers for others alone": {nil, "22 23 24 25 26 27 28"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -198,7 +198,7 @@ func TestFullRotaFitsInCommand(t *testing.T) {
 		shifts[i] = desk.Shift{Staff: "somebody", Days: 127, Every: 1, First: 1, From: 0, To: 1440}
 	}
 
-	calendar, err := Expand(desk.Department{ID: "d", Hours: Always()}, nil, shifts, now)
+	calendar, err := Expand(desk.Department{ID: "d", Hours: AlwaysOpen()}, nil, shifts, now)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -32,7 +32,7 @@ func WorkingHours(d desk.Department) (week []desk.OpeningSpan) {
 
 // OpenTimeUntil returns an OpenTime for the period between from and now, capped at one year. It
 // fails if the time zone is unknown.
-func OpenTimeUntil(now time.Time, d desk.Department, special []Special, from time.Time) (*OpenTime, error) {
+func OpenTimeUntil(now time.Time, d desk.Department, special []SpecialHours, from time.Time) (*OpenTime, error) {
 	zone, err := LoadZone(d)
 	if err != nil {
 		return nil, err
@@ -90,7 +90,7 @@ func Workday(d desk.Department) time.Duration {
 
 // OpenDay returns the first date on or after from on which the department is open. If there is none
 // within 100 days, it returns from.
-func OpenDay(d desk.Department, special []Special, from time.Time) time.Time {
+func OpenDay(d desk.Department, special []SpecialHours, from time.Time) time.Time {
 	d.Hours = WorkingHours(d)
 	for i := range 100 {
 		if date := from.AddDate(0, 0, i); len(hoursOn(d, special, DateOf(desk.DayOf(date)))) > 0 {

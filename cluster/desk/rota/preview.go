@@ -12,61 +12,61 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// Outlook is the display text for a rota preview: who is on duty now and over the next seven days,
+// DutyPreview is the display text for a rota preview: who is on duty now and over the next seven days,
 // and which opening hours are uncovered.
-type Outlook struct {
-	Now  string       `json:"now"`
-	Days []OutlookDay `json:"days"`
-	Gaps []string     `json:"gaps"` // "Tue 8 Sep 9:00-13:00"
+type DutyPreview struct {
+	Now  string           `json:"now"`
+	Days []DutyPreviewDay `json:"days"`
+	Gaps []string         `json:"gaps"` // "Tue 8 Sep 9:00-13:00"
 
 	// These describe the rota's first week, if that has shifts after Days.
-	FirstDay  string       `json:"firstDay,omitempty"` // "19 January 2027"
-	FirstWeek []OutlookDay `json:"firstWeek,omitempty"`
+	FirstDay  string           `json:"firstDay,omitempty"` // "19 January 2027"
+	FirstWeek []DutyPreviewDay `json:"firstWeek,omitempty"`
 }
 
-// OutlookDay is one day of an Outlook.
-type OutlookDay struct {
+// DutyPreviewDay is one day of a DutyPreview.
+type DutyPreviewDay struct {
 	Day string   `json:"day"` // "Tue 8 Sep"
 	On  []string `json:"on"`  // "9:00-13:00 Ana Lima, Ben Okoro"
 }
 
-// outlookDays is the number of days in an Outlook.
+// outlookDays is the number of days in a DutyPreview.
 const outlookDays = 7
 
 // Preview shows the effect of replacing a department's rota with shifts at time now.
-func Preview(rd desk.Reader, d desk.Department, shifts []desk.Shift, now time.Time) (Outlook, error) {
+func Preview(rd desk.Reader, d desk.Department, shifts []desk.Shift, now time.Time) (DutyPreview, error) {
 	zone, err := LoadZone(d)
 	if err != nil {
-		return Outlook{}, err
+		return DutyPreview{}, err
 	}
 
-	calendar, err := Expand(d, SpecialOf(rd, d.ID), shifts, now)
+	calendar, err := Expand(d, SpecialHoursOf(rd, d.ID), shifts, now)
 	if err != nil {
-		return Outlook{}, err
+		return DutyPreview{}, err
 	}
 
 	transition, err := rd.PreviewCalendar(calendar, desk.TimeOf(now))
 	if err != nil {
-		return Outlook{}, err
+		return DutyPreview{}, err
 	}
 
-	v := outlookData{names: rd.StaffNames(), shifts: onDuty(&transition.Calendar), open: transition.Calendar.Open}
+	v := previewData{names: rd.StaffNames(), shifts: onDuty(&transition.Calendar), open: transition.Calendar.Open}
 	v.addCover(rd, v.shifts, desk.TimeOf(now))
 	for _, id := range d.AnsweredBy {
 		other, err := rd.Calendar(id)
 		if err != nil {
-			return Outlook{}, err
+			return DutyPreview{}, err
 		}
 		v.addCover(rd, onDuty(other), desk.TimeOf(now))
 	}
 
-	out := Outlook{Now: v.describeNow(d, transition, desk.TimeOf(now)), Gaps: []string{}}
+	out := DutyPreview{Now: v.describeNow(d, transition, desk.TimeOf(now)), Gaps: []string{}}
 	from := now.In(zone)
 	for range outlookDays {
 		y, m, day := from.Date()
 		next := time.Date(y, m, day+1, 0, 0, 0, 0, zone)
 		span := desk.Interval{From: desk.TimeOf(from), To: desk.TimeOf(next)}
-		out.Days = append(out.Days, OutlookDay{Day: from.Format("Mon 2 Jan"), On: v.describeShifts(span, zone)})
+		out.Days = append(out.Days, DutyPreviewDay{Day: from.Format("Mon 2 Jan"), On: v.describeShifts(span, zone)})
 
 		for _, gap := range v.gaps(span) {
 			hours := formatInterval(gap, span, zone)
@@ -83,24 +83,24 @@ func Preview(rd desk.Reader, d desk.Department, shifts []desk.Shift, now time.Ti
 }
 
 // addFirstWeek sets FirstDay and FirstWeek, unless Days has all shifts of that week.
-func (o *Outlook) addFirstWeek(rd desk.Reader, d desk.Department, shifts []desk.Shift, today desk.Day) error {
+func (o *DutyPreview) addFirstWeek(rd desk.Reader, d desk.Department, shifts []desk.Shift, today desk.Day) error {
 	first, _ := Span(shifts)
-	later, err := OpenOccurrences(d, SpecialOf(rd, d.ID), shifts, max(first, today+outlookDays), first+outlookDays-1)
+	later, err := OpenOccurrences(d, SpecialHoursOf(rd, d.ID), shifts, max(first, today+outlookDays), first+outlookDays-1)
 	if err != nil || (len(later) == 0 && first < today+outlookDays) {
 		return err
 	}
 
 	zone := Zone(&d)
-	calendar, err := Expand(d, SpecialOf(rd, d.ID), shifts, WallTime(zone, first, 0))
+	calendar, err := Expand(d, SpecialHoursOf(rd, d.ID), shifts, WallTime(zone, first, 0))
 	if err != nil {
 		return err
 	}
 
-	v := outlookData{names: rd.StaffNames(), shifts: calendar.Shifts}
+	v := previewData{names: rd.StaffNames(), shifts: calendar.Shifts}
 	o.FirstDay = FormatLongDate(first)
 	for day := first; day < first+outlookDays; day++ {
 		span := desk.Interval{From: desk.TimeOf(WallTime(zone, day, 0)), To: desk.TimeOf(WallTime(zone, day+1, 0))}
-		o.FirstWeek = append(o.FirstWeek, OutlookDay{Day: DateOf(day).Format("Mon 2 Jan"), On: v.describeShifts(span, zone)})
+		o.FirstWeek = append(o.FirstWeek, DutyPreviewDay{Day: DateOf(day).Format("Mon 2 Jan"), On: v.describeShifts(span, zone)})
 	}
 	return nil
 }
@@ -118,8 +118,8 @@ func onDuty(calendar *desk.Calendar) []desk.ShiftInterval {
 	return out
 }
 
-// outlookData holds the inputs for an Outlook.
-type outlookData struct {
+// previewData holds the inputs for a DutyPreview.
+type previewData struct {
 	names  func(account string) string
 	shifts []desk.ShiftInterval
 	cover  []desk.Interval // merged; includes the departments in AnsweredBy
@@ -127,7 +127,7 @@ type outlookData struct {
 }
 
 // addCover counts shifts as cover. Those of staff who are out of office count from their return date.
-func (v *outlookData) addCover(rd desk.Reader, shifts []desk.ShiftInterval, now desk.Time) {
+func (v *previewData) addCover(rd desk.Reader, shifts []desk.ShiftInterval, now desk.Time) {
 	for _, shift := range shifts {
 		shift.From = max(shift.From, rd.OutOfOffice(shift.Staff, now).Until)
 		if shift.From < shift.To {
@@ -139,7 +139,7 @@ func (v *outlookData) addCover(rd desk.Reader, shifts []desk.ShiftInterval, now 
 
 // describeNow describes who would be on duty immediately, and how long staff without a shift stay
 // on duty.
-func (v *outlookData) describeNow(d desk.Department, transition desk.CalendarTransition, now desk.Time) string {
+func (v *previewData) describeNow(d desk.Department, transition desk.CalendarTransition, now desk.Time) string {
 	names := make([]string, len(transition.On))
 	for i, account := range transition.On {
 		names[i] = v.names(account)
@@ -164,7 +164,7 @@ func (v *outlookData) describeNow(d desk.Department, transition desk.CalendarTra
 }
 
 // describeShifts returns one line per time range in day, listing the staff on duty.
-func (v *outlookData) describeShifts(day desk.Interval, zone *time.Location) []string {
+func (v *previewData) describeShifts(day desk.Interval, zone *time.Location) []string {
 	who := map[desk.Interval][]string{}
 	for _, shift := range v.shifts {
 		part := intersect(shift.Interval, day)
@@ -193,7 +193,7 @@ func (v *outlookData) describeShifts(day desk.Interval, zone *time.Location) []s
 }
 
 // gaps returns the opening hours within day that have no cover.
-func (v *outlookData) gaps(day desk.Interval) []desk.Interval {
+func (v *previewData) gaps(day desk.Interval) []desk.Interval {
 	var out []desk.Interval
 	for _, open := range v.open {
 		left := intersect(open, day)

@@ -12,9 +12,9 @@ import (
 	"refdesk/cluster/desk/rota"
 )
 
-// TestOutlook looks at rotas before they are there: on a Monday at ten, in a department that opens
+// TestDutyPreview looks at rotas before they are there: on a Monday at ten, in a department that opens
 // from nine to five.
-func TestOutlook(t *testing.T) {
+func TestDutyPreview(t *testing.T) {
 	s := desktest.NewCurrentStore()
 	if err := s.Library(); err != nil {
 		t.Fatal(err)
@@ -83,7 +83,7 @@ func TestOutlook(t *testing.T) {
 				t.Fatal(err)
 			}
 
-			var o rota.Outlook
+			var o rota.DutyPreview
 			err := s.View(t.Context(), desk.StaffActor("lena", desktest.SessionID("lena")), func(rd desk.Reader) (err error) {
 				o, err = rota.Preview(rd, d, tc.shifts, s.Now().Std())
 				return err

@@ -46,13 +46,13 @@ func Refresh(
 
 func loadSchedule(
 	ctx context.Context, store desk.Store, self desk.Actor, department string,
-) (d *desk.Department, special []Special, r *desk.Rota, err error) {
+) (d *desk.Department, special []SpecialHours, r *desk.Rota, err error) {
 	err = store.View(ctx, self, func(rd desk.Reader) error {
 		d, err = rd.Department(department)
 		if err != nil {
 			return err
 		}
-		special = SpecialOf(rd, department)
+		special = SpecialHoursOf(rd, department)
 		r, err = rd.Rota(department)
 		return err
 	})

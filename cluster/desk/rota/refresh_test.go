@@ -19,7 +19,7 @@ func newStore(t *testing.T, shifts ...desk.Shift) *desktest.Store {
 	if err := s.Library(); err != nil {
 		t.Fatal(err)
 	}
-	if err := s.Admin(&desk.SetDepartment{Department: desk.Department{ID: "reference", Name: "Reference", Hours: Always()}}); err != nil {
+	if err := s.Admin(&desk.SetDepartment{Department: desk.Department{ID: "reference", Name: "Reference", Hours: AlwaysOpen()}}); err != nil {
 		t.Fatal(err)
 	}
 

@@ -20,7 +20,7 @@ const dueHorizon = 120 * 24 * time.Hour
 
 // ReplyDue returns when a wait that began at start reaches the department's response target, to the
 // minute and in the department's time zone. It returns the zero time if that is over 120 days away.
-func ReplyDue(d desk.Department, special []Special, start desk.Time) (time.Time, error) {
+func ReplyDue(d desk.Department, special []SpecialHours, start desk.Time) (time.Time, error) {
 	zone, err := LoadZone(d)
 	if err != nil {
 		return time.Time{}, err

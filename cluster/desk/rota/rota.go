@@ -18,8 +18,8 @@ import (
 // Weeks is the number of weeks ahead that a calendar covers.
 const Weeks = 8
 
-// Always returns 24/7 opening hours.
-func Always() []desk.OpeningSpan {
+// AlwaysOpen returns 24/7 opening hours.
+func AlwaysOpen() []desk.OpeningSpan {
 	var week []desk.OpeningSpan
 	for day := range uint8(7) {
 		week = append(week, desk.OpeningSpan{Weekday: day, From: 0, To: 1440})
@@ -32,7 +32,7 @@ func Always() []desk.OpeningSpan {
 //
 // An opening time in a DST gap moves by an hour, and an ambiguous time resolves to its first
 // occurrence. An empty time zone means UTC, and an unknown one is an error.
-func Expand(d desk.Department, special []Special, shifts []desk.Shift, now time.Time) (desk.Calendar, error) {
+func Expand(d desk.Department, special []SpecialHours, shifts []desk.Shift, now time.Time) (desk.Calendar, error) {
 	zone, err := LoadZone(d)
 	if err != nil {
 		return desk.Calendar{}, err
@@ -59,7 +59,7 @@ func Expand(d desk.Department, special []Special, shifts []desk.Shift, now time.
 }
 
 // openOn lists the opening hours that begin on a date, as UTC intervals.
-func openOn(d desk.Department, special []Special, date time.Time, zone *time.Location) (open []desk.Interval) {
+func openOn(d desk.Department, special []SpecialHours, date time.Time, zone *time.Location) (open []desk.Interval) {
 	year, month, day := date.Date()
 	at := func(minutes uint16) desk.Time {
 		return desk.TimeOf(time.Date(year, month, day, 0, int(minutes), 0, 0, zone))

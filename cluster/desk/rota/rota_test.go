@@ -13,7 +13,7 @@ import (
 func TestAlwaysIsOneInterval(t *testing.T) {
 	now := time.Date(2026, 9, 7, 10, 0, 0, 0, time.UTC)
 	for _, zone := range []string{"", "Europe/Lisbon", "America/New_York", "Asia/Kathmandu"} {
-		calendar, err := Expand(desk.Department{ID: "d", TimeZone: zone, Hours: Always()}, nil, nil, now)
+		calendar, err := Expand(desk.Department{ID: "d", TimeZone: zone, Hours: AlwaysOpen()}, nil, nil, now)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -10,9 +10,9 @@ import (
 
 // DaySchedule holds a department's opening hours on one day, and where they come from.
 type DaySchedule struct {
-	Hours   []Hours      // empty means closed
-	Special *Special     // the holiday or special day that sets Hours, or nil
-	Period  *desk.Period // the period that applies, even if Special overrides it, or nil
+	Hours   []Hours       // empty means closed
+	Special *SpecialHours // the holiday or special day that sets Hours, or nil
+	Period  *desk.Period  // the period that applies, even if Special overrides it, or nil
 
 	// Week has the weekly hours that apply: those of Period, or else the regular ones.
 	Week []desk.OpeningSpan
@@ -25,7 +25,7 @@ type DaySchedule struct {
 // regular hours. The last matching special day wins. Hours after midnight follow the day on which they begin.
 //
 // Periods need regular hours, so that removing those closes the chat. See WorkingHours.
-func ScheduleOn(d desk.Department, special []Special, day desk.Day) DaySchedule {
+func ScheduleOn(d desk.Department, special []SpecialHours, day desk.Day) DaySchedule {
 	x := DaySchedule{Week: d.Hours}
 	if p := d.PeriodOn(day); p != nil && len(d.Hours) > 0 {
 		x.Period = p
@@ -49,7 +49,7 @@ func ScheduleOn(d desk.Department, special []Special, day desk.Day) DaySchedule 
 const minutesPerDay = 24 * 60
 
 // specialOn returns the special day that applies on day, or nil.
-func specialOn(special []Special, day desk.Day) *Special {
+func specialOn(special []SpecialHours, day desk.Day) *SpecialHours {
 	date := DateOf(day)
 	for i := range slices.Backward(special) {
 		if special[i].On(date) {
@@ -61,7 +61,7 @@ func specialOn(special []Special, day desk.Day) *Special {
 
 // setsHoursFromMidnight reports whether a special day also overrides the end of the previous night. It does
 // if its own hours begin at midnight, or if it replaces 24 hours.
-func setsHoursFromMidnight(d desk.Department, special []Special, day desk.Day) bool {
+func setsHoursFromMidnight(d desk.Department, special []SpecialHours, day desk.Day) bool {
 	s := specialOn(special, day)
 	if s == nil {
 		return false

@@ -23,7 +23,7 @@ func TestHoursAfterMidnightFollowTheirEvening(t *testing.T) {
 	const nights = "mon-fri 9:00-01:00"
 	tuesday := dayIn2027(3, 9)
 	daytime := []desk.Period{{First: tuesday + 1, Last: tuesday + 1, Hours: departmentWithHours(t, "wed 10:00-16:00").Hours}}
-	allDay := []desk.Period{{First: tuesday + 1, Last: tuesday + 1, Hours: Always()}}
+	allDay := []desk.Period{{First: tuesday + 1, Last: tuesday + 1, Hours: AlwaysOpen()}}
 
 	for _, c := range []struct {
 		hours, holidays string

@@ -9,8 +9,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// Special overrides a department's weekly hours for a day or date range, such as a holiday.
-type Special struct {
+// SpecialHours overrides a department's weekly hours for a day or date range, such as a holiday.
+type SpecialHours struct {
 	First, Last time.Time // inclusive dates; year 0 means every year
 	Hours       []Hours   // empty means closed
 	Name        string    // such as "Christmas"
@@ -20,7 +20,7 @@ type Special struct {
 type Hours struct{ From, To uint16 }
 
 // On reports whether s applies to date.
-func (s *Special) On(date time.Time) bool {
+func (s *SpecialHours) On(date time.Time) bool {
 	if s.First.Year() != 0 {
 		return !date.Before(s.First) && !date.After(s.Last)
 	}
@@ -35,12 +35,12 @@ func (s *Special) On(date time.Time) bool {
 }
 
 // String formats the hours and name, such as "closed (Christmas)".
-func (s *Special) String() string {
+func (s *SpecialHours) String() string {
 	out := "closed"
 	if len(s.Hours) > 0 {
 		parts := make([]string, len(s.Hours))
 		for i, h := range s.Hours {
-			parts[i] = Clock(h.From) + "–" + Clock(h.To)
+			parts[i] = FormatTimeOfDay(h.From) + "–" + FormatTimeOfDay(h.To)
 		}
 		out = strings.Join(parts, ", ")
 	}
@@ -52,17 +52,17 @@ func (s *Special) String() string {
 }
 
 // hoursOn returns a department's hours on date. See ScheduleOn.
-func hoursOn(d desk.Department, special []Special, date time.Time) []Hours {
+func hoursOn(d desk.Department, special []SpecialHours, date time.Time) []Hours {
 	return ScheduleOn(d, special, desk.DayOf(date)).Hours
 }
 
-// SpecialOf returns a department's special days.
-func SpecialOf(rd desk.Reader, department string) []Special {
+// SpecialHoursOf returns a department's special days.
+func SpecialHoursOf(rd desk.Reader, department string) []SpecialHours {
 	return ParseStoredSpecial(rd.SpecialHours(department))
 }
 
 // Dates formats the dates, such as "24 Dec to 26 Dec, every year" or "Thu 24 Dec 2026".
-func (s *Special) Dates() string {
+func (s *SpecialHours) Dates() string {
 	layout, suffix := "Mon 2 Jan 2006", ""
 	if s.First.Year() == 0 {
 		layout = "2 Jan"

@@ -26,10 +26,10 @@ var (
 )
 
 // checkSpecialLine returns the problem with a line that was parsed as days, or "".
-func checkSpecialLine(line string, days []Special) string {
+func checkSpecialLine(line string, days []SpecialHours) string {
 	dates := dateWords(line)
 	name := days[0].Name
-	isRange := slices.ContainsFunc(days, func(s Special) bool { return !s.First.Equal(s.Last) })
+	isRange := slices.ContainsFunc(days, func(s SpecialHours) bool { return !s.First.Equal(s.Last) })
 	endsWithWeekday := weekdayWord.MatchString(dates[len(dates)-1])
 	if isRange && (endsWithWeekday || someWeekdays.MatchString(name)) {
 		return "a range applies to every day in it; for hours that differ by weekday, use Add period, or list the dates, as in 7, 14 and 21 Aug 2027"
@@ -44,7 +44,9 @@ func checkSpecialLine(line string, days []Special) string {
 
 	for _, word := range weekdayWord.FindAllString(strings.Join(dates, " "), -1) {
 		weekday, _ := ParseWeekday(word)
-		fallsOn := func(s Special) bool { return int(s.First.Weekday()) == weekday || int(s.Last.Weekday()) == weekday }
+		fallsOn := func(s SpecialHours) bool {
+			return int(s.First.Weekday()) == weekday || int(s.Last.Weekday()) == weekday
+		}
 		if !slices.ContainsFunc(days, fallsOn) {
 			return fmt.Sprintf("%q doesn't match the date (%s); check the day and the year", word, days[0].Dates())
 		}
@@ -60,7 +62,7 @@ func dateWords(line string) []string {
 }
 
 // checkOverrides returns a problem if days would leave one of the earlier entries without effect.
-func checkOverrides(earlier, days []Special) string {
+func checkOverrides(earlier, days []SpecialHours) string {
 	for _, s := range days {
 		for _, old := range earlier {
 			if slices.Equal(s.Hours, old.Hours) || !s.covers(old) {
@@ -78,7 +80,7 @@ func checkOverrides(earlier, days []Special) string {
 }
 
 // covers reports whether s applies on every day of other.
-func (s *Special) covers(other Special) bool {
+func (s *SpecialHours) covers(other SpecialHours) bool {
 	if !s.On(other.First) || !s.On(other.Last) {
 		return false
 	}

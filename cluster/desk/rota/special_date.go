@@ -57,7 +57,7 @@ func expandDates(words []string) []string {
 }
 
 // leadingRanges parses the list of dates and date ranges at the start of words.
-func leadingRanges(words []string) (days []Special, rest []string, problem string) {
+func leadingRanges(words []string) (days []SpecialHours, rest []string, problem string) {
 	words = expandDates(words)
 	for len(days) < maxDatesPerLine {
 		s, rest, problem := leadingRange(words)
@@ -94,7 +94,7 @@ func startsWithDate(words []string) bool {
 }
 
 // leadingRange parses the date or date range at the start of words.
-func leadingRange(words []string) (s Special, rest []string, problem string) {
+func leadingRange(words []string) (s SpecialHours, rest []string, problem string) {
 	first, used, problem := leadingDate(words)
 	if problem != "" {
 		return s, nil, problem

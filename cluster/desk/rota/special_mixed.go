@@ -18,7 +18,7 @@ func MixedRanges(d desk.Department, text string, today desk.Day) (out []MixedRan
 		d.Hours = WorkingHours(d)
 	}
 
-	var special []Special
+	var special []SpecialHours
 	var lines []string // the source of each of special
 	for _, line := range specialLines(text) {
 		for _, s := range ParseStoredSpecial(line) {
@@ -39,7 +39,7 @@ func MixedRanges(d desk.Department, text string, today desk.Day) (out []MixedRan
 
 // firstOpenedDay returns the first day from today on that only s opens, if s is a range. s must be one of
 // special.
-func firstOpenedDay(d desk.Department, special []Special, s *Special, today desk.Day) (_ desk.Day, found bool) {
+func firstOpenedDay(d desk.Department, special []SpecialHours, s *SpecialHours, today desk.Day) (_ desk.Day, found bool) {
 	if len(s.Hours) == 0 || s.First.Equal(s.Last) {
 		return 0, false
 	}
@@ -61,7 +61,7 @@ func firstOpenedDay(d desk.Department, special []Special, s *Special, today desk
 
 // coversOpenDay reports whether the dates of s include a normally open day within a year of day, which
 // must be one of them.
-func coversOpenDay(d desk.Department, s *Special, day desk.Day) bool {
+func coversOpenDay(d desk.Department, s *SpecialHours, day desk.Day) bool {
 	for _, direction := range []int{1, -1} {
 		for distance := range 366 {
 			other := desk.Day(int(day) + direction*distance)

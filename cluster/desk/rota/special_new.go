@@ -58,7 +58,7 @@ var (
 // than these, which include its weekend, the name means a fixed holiday, as in "1 May Labour Day".
 type mondayHoliday struct {
 	name  *regexp.Regexp
-	dates []Special
+	dates []SpecialHours
 }
 
 func newMondayHoliday(names, dates string) mondayHoliday {
@@ -110,10 +110,10 @@ func isWeekday(word string) bool {
 }
 
 // overlap reports whether two lists of yearly dates have a day in common.
-func overlap(a, b []Special) bool {
-	within := func(list []Special, date time.Time) bool {
-		return slices.ContainsFunc(list, func(s Special) bool { return s.On(date) })
+func overlap(a, b []SpecialHours) bool {
+	within := func(list []SpecialHours, date time.Time) bool {
+		return slices.ContainsFunc(list, func(s SpecialHours) bool { return s.On(date) })
 	}
-	return slices.ContainsFunc(a, func(s Special) bool { return within(b, s.First) }) ||
-		slices.ContainsFunc(b, func(s Special) bool { return within(a, s.First) })
+	return slices.ContainsFunc(a, func(s SpecialHours) bool { return within(b, s.First) }) ||
+		slices.ContainsFunc(b, func(s SpecialHours) bool { return within(a, s.First) })
 }

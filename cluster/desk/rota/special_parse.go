@@ -15,8 +15,8 @@ import (
 // and 1 Jan closed". No hours means closed, and no year means every year. A line is rejected if it
 // appears to say more than that, or if it cancels an earlier line. Errors include the line number.
 // The name may also precede dates that have a year.
-func ParseSpecial(text string) ([]Special, error) {
-	var out []Special
+func ParseSpecial(text string) ([]SpecialHours, error) {
+	var out []SpecialHours
 	for n, line := range specialLines(text) {
 		days, problem := parseNewSpecialLine(line, out)
 		if problem != "" {
@@ -28,7 +28,7 @@ func ParseSpecial(text string) ([]Special, error) {
 }
 
 // parseNewSpecialLine parses a line that is about to be saved below the earlier ones.
-func parseNewSpecialLine(line string, earlier []Special) (days []Special, problem string) {
+func parseNewSpecialLine(line string, earlier []SpecialHours) (days []SpecialHours, problem string) {
 	line, problem = rewritePasted(line)
 	if problem = cmp.Or(problem, checkSecondDate(specialWords(line))); problem != "" {
 		return nil, problem
@@ -43,7 +43,7 @@ func parseNewSpecialLine(line string, earlier []Special) (days []Special, proble
 
 // ParseStoredSpecial parses text that has already been saved. Releases up to 0.4.0 accepted lines
 // that ParseSpecial rejects, and these keep their meaning until a lead corrects them.
-func ParseStoredSpecial(text string) (out []Special) {
+func ParseStoredSpecial(text string) (out []SpecialHours) {
 	for _, line := range specialLines(text) {
 		rewritten, problem := rewritePasted(line)
 		if problem != "" {
@@ -91,7 +91,7 @@ func specialWords(line string) []string {
 	return strings.Fields(longDash.ReplaceAllString(line, "$1 - $2"))
 }
 
-func parseSpecialLine(line string) (days []Special, problem string) {
+func parseSpecialLine(line string) (days []SpecialHours, problem string) {
 	days, words, problem := leadingRanges(specialWords(line))
 	if problem != "" {
 		return nil, problem
@@ -170,7 +170,7 @@ func specialName(text string) string {
 
 // hasStrayNumber reports whether a name has a number that could be a date or a time. The name may
 // repeat the line's own day or year, as in "4th of July".
-func hasStrayNumber(name string, s Special) bool {
+func hasStrayNumber(name string, s SpecialHours) bool {
 	for _, word := range numberInName.FindAllString(name, -1) {
 		word = strings.Trim(word, "(),")
 		number := normalizeDate([]string{word})
@@ -184,7 +184,7 @@ func hasStrayNumber(name string, s Special) bool {
 
 // parseLegacySpecial reads a line as releases up to 0.4.0 did: one date range, the hours directly
 // after it, and the rest as a name.
-func parseLegacySpecial(line string) []Special {
+func parseLegacySpecial(line string) []SpecialHours {
 	s, words, problem := leadingRange(specialWords(line))
 	if problem != "" {
 		return nil
@@ -199,5 +199,5 @@ func parseLegacySpecial(line string) []Special {
 		s.Hours = append(s.Hours, Hours{uint16(from), uint16(to)})
 		s.Name = strings.TrimLeft(strings.TrimPrefix(s.Name, m[0]), ",;: ")
 	}
-	return []Special{s}
+	return []SpecialHours{s}
 }

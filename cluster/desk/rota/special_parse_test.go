@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-func describeSpecial(days []Special) string {
+func describeSpecial(days []SpecialHours) string {
 	var parts []string
 	for _, s := range days {
 		parts = append(parts, strings.TrimSuffix(s.Dates(), ", every year")+": "+s.String())

@@ -76,7 +76,7 @@ func parseTimeRange(from, to string, longDay bool) (TimeRange, error) {
 	likely := twelveHourRange(likelyStart, likelyEnd)
 	switch {
 	case atNight:
-		daytime := likely + " or " + Clock(uint16(likelyStart)) + "-" + Clock(uint16(likelyEnd))
+		daytime := likely + " or " + FormatTimeOfDay(uint16(likelyStart)) + "-" + FormatTimeOfDay(uint16(likelyEnd))
 		return out, &NightHoursError{Typed: from + "-" + to, Daytime: daytime, Night: nightSpellings(start, end)}
 	case read != likely:
 		out.Warning = fmt.Sprintf("%s-%s was read as %s. If you meant %s, write it that way.", from, to, read, likely)
@@ -90,7 +90,7 @@ func nightSpellings(start, end int) string {
 
 	out := twelveHourRange(start, end)
 	if end <= 2*MinutesPerHalfDay || end-2*MinutesPerHalfDay < firstUnpadded {
-		out += fmt.Sprintf(" or %05s-%05s", Clock(uint16(start)), Clock(uint16(end)))
+		out += fmt.Sprintf(" or %05s-%05s", FormatTimeOfDay(uint16(start)), FormatTimeOfDay(uint16(end)))
 	}
 	return out
 }

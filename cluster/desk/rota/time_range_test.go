@@ -30,7 +30,7 @@ func TestNightHoursAreRefused(t *testing.T) {
 func TestAdviceOnNightHoursIsAccepted(t *testing.T) {
 	for start := uint16(0); start < 1440; start += 30 {
 		for end := uint16(0); end <= 1440; end += 30 {
-			literal, err := ParseOpeningTimes(Clock(start), Clock(end))
+			literal, err := ParseOpeningTimes(FormatTimeOfDay(start), FormatTimeOfDay(end))
 			night, ok := errors.AsType[*NightHoursError](err)
 			if !ok {
 				continue

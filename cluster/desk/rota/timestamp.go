@@ -61,7 +61,7 @@ func IsMidnight(clock string) bool {
 	return strings.Trim(clock, "0:.z utc") == "" || clock == "12:00 am" || clock == "12:00:00 am"
 }
 
-// JoinTimestamp joins the cells of a date column and a time column, for ParseMoment. It drops the
+// JoinTimestamp joins the cells of a date column and a time column, for ParseTimestamp. It drops the
 // midnight that spreadsheets add to a date, and the date that they add to a time.
 func JoinTimestamp(dateCell, timeCell string) string {
 	if dateCell == "" || timeCell == "" || len(dateCell)+len(timeCell) > 2*MaxDate {
@@ -81,7 +81,7 @@ func JoinTimestamp(dateCell, timeCell string) string {
 // depends on the order of day and month, and neither if the cell is not a date.
 func CompareDate(cell string, now time.Time) (past, future bool) {
 	for _, order := range []DateOrder{DayFirst, MonthFirst} {
-		if at, err := ParseMoment(cell, order, time.UTC); err == nil {
+		if at, err := ParseTimestamp(cell, order, time.UTC); err == nil {
 			past = past || at.Before(now)
 			future = future || at.After(now)
 		}
@@ -97,7 +97,7 @@ func IsDate(cell string) bool {
 	}
 
 	date, _ := SplitDateAndTime(cell)
-	_, err := ParseMoment(cell, DayFirst, time.UTC)
+	_, err := ParseTimestamp(cell, DayFirst, time.UTC)
 	return err == nil && len(date) >= len("1/2/26") && strings.ContainsAny(strings.TrimLeftFunc(date, textutil.IsNotDigit), "-/. ")
 }
 
@@ -105,6 +105,6 @@ func IsDate(cell string) bool {
 // may be a duration.
 func IsTimeOfDay(cell string) bool {
 	date, clock := SplitDateAndTime(cell)
-	at, err := ParseMoment("2000-01-01 "+clock, Unsure, time.UTC)
+	at, err := ParseTimestamp("2000-01-01 "+clock, UnknownOrder, time.UTC)
 	return date == "" && strings.Contains(cell, ":") && err == nil && at.Hour() >= 6
 }

@@ -158,7 +158,7 @@ func (fs *Files) awaitStored(ctx context.Context, stored <-chan struct{}, need i
 		select {
 		case <-stored:
 		case <-ctx.Done():
-			return consensus.GaveUp(ctx)
+			return consensus.ContextError(ctx)
 		case <-fs.ctx.Done():
 			return consensus.Stopping()
 		case <-fs.life.Failed():

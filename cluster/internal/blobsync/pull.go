@@ -44,7 +44,7 @@ func (fs *Files) pull(ctx context.Context, h blob.Hash) error {
 	case <-p.done:
 		return p.err
 	case <-ctx.Done():
-		return consensus.GaveUp(ctx)
+		return consensus.ContextError(ctx)
 	}
 }
 

@@ -35,8 +35,8 @@ func WriteFile(name string, data []byte, mode os.FileMode) error {
 	return SyncDir(filepath.Dir(name))
 }
 
-// Free returns the bytes available to unprivileged users on dir's file system.
-func Free(dir string) (int64, error) {
+// FreeSpace returns the bytes available to unprivileged users on dir's file system.
+func FreeSpace(dir string) (int64, error) {
 	var s syscall.Statfs_t
 	if err := syscall.Statfs(dir, &s); err != nil {
 		return 0, fmt.Errorf("check free space of %s: %w", dir, err)
@@ -50,8 +50,8 @@ func IsFull(err error) bool { return errors.Is(err, syscall.ENOSPC) || errors.Is
 // LostAndFound is the directory that mkfs creates at the root of a volume. Only root can read it.
 const LostAndFound = "lost+found"
 
-// Empty removes everything in a directory. It goes on after an error.
-func Empty(dir string) error {
+// RemoveContents removes everything in a directory. It goes on after an error.
+func RemoveContents(dir string) error {
 	entries, err := os.ReadDir(dir)
 	for _, e := range entries {
 		err = errors.Join(err, os.RemoveAll(filepath.Join(dir, e.Name())))

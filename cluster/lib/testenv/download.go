@@ -23,7 +23,7 @@ func Download(t testing.TB, name string, fetch func(dir string) error) string {
 
 	dir := filepath.Join(cache, "refdesk-downloads", name)
 	if err := fetch(dir); err != nil {
-		Missing(t, "download "+name+": "+err.Error())
+		SkipMissing(t, "download "+name+": "+err.Error())
 	}
 	return dir
 }

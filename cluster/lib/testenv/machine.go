@@ -7,8 +7,8 @@ import (
 	"testing"
 )
 
-// Missing skips a test because the machine lacks something, or fails it if CI=true.
-func Missing(t testing.TB, why string) {
+// SkipMissing skips a test because the machine lacks something, or fails it if CI=true.
+func SkipMissing(t testing.TB, why string) {
 	t.Helper()
 	if os.Getenv("CI") == "true" {
 		t.Fatal(why)
@@ -39,9 +39,9 @@ func Integration(t testing.TB) {
 	}
 }
 
-// Long marks a test that needs only Go, but takes several seconds. It skips the test under
+// SkipIfShort marks a test that needs only Go, but takes several seconds. It skips the test under
 // -short, which `make test` passes.
-func Long(t testing.TB) {
+func SkipIfShort(t testing.TB) {
 	t.Helper()
 	if testing.Short() {
 		t.Skip("long test")

@@ -32,7 +32,7 @@ func (p *plan) signer() (*clusterca.CA, error) {
 		return nil, fmt.Errorf("read the demo's certificate authority: %w; start with another --dir", err)
 	}
 
-	a, err := clusterca.LoadCA(clusterca.Pair{Cert: cert, Key: key})
+	a, err := clusterca.LoadCA(clusterca.KeyPair{Cert: cert, Key: key})
 	if err != nil {
 		return nil, fmt.Errorf("read the demo's certificate authority in %s: %w; start with another --dir", p.dir, err)
 	}
@@ -62,7 +62,7 @@ func (p *plan) newCA() (*clusterca.CA, error) {
 
 // savePair writes a certificate and its key. The key goes first, since an existing certificate
 // marks the pair as complete.
-func savePair(cert, key string, pair clusterca.Pair) error {
+func savePair(cert, key string, pair clusterca.KeyPair) error {
 	if err := save(key, pair.Key, 0o600); err != nil {
 		return err
 	}
@@ -89,10 +89,10 @@ func (p *plan) write(i int, a *clusterca.CA) error {
 
 	for _, c := range []struct {
 		name string
-		make func() (clusterca.Pair, error)
+		make func() (clusterca.KeyPair, error)
 	}{
-		{"server", func() (clusterca.Pair, error) { return a.Server(p.hosts(), time.Now()) }},
-		{"node", func() (clusterca.Pair, error) { return a.Node(m.id, time.Now()) }},
+		{"server", func() (clusterca.KeyPair, error) { return a.Server(p.hosts(), time.Now()) }},
+		{"node", func() (clusterca.KeyPair, error) { return a.Node(m.id, time.Now()) }},
 	} {
 		cert := filepath.Join(m.dir, c.name+".pem")
 		if _, err := os.Stat(cert); err == nil {

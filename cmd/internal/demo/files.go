@@ -39,7 +39,7 @@ type plan struct {
 	dir     string // absolute
 	saved   savedState
 	members []member
-	ca      clusterca.Pair
+	ca      clusterca.KeyPair
 
 	constrainedCA bool // false in a directory from an earlier release
 }

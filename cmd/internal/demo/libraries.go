@@ -66,7 +66,7 @@ func partners(n int, now time.Time) []partner {
 			department: desk.Department{
 				ID:          "hillside",
 				Name:        "Hillside desk",
-				Hours:       rota.Always(),
+				Hours:       rota.AlwaysOpen(),
 				Fallbacks:   []string{"#reference"},
 				TagOptional: true,
 			},

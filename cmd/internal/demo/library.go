@@ -20,14 +20,14 @@ const deskName = "Willowmere Library"
 func departments() []desk.Department {
 	return []desk.Department{
 		{
-			ID: "reference", Name: "Reference", Default: true, Hours: rota.Always(),
+			ID: "reference", Name: "Reference", Default: true, Hours: rota.AlwaysOpen(),
 			Tags: []string{
 				"renewals", "loans and limits", "printing", "opening hours", "finding items", "databases", "referencing",
 				"room booking", "card and account", "fines", "interlibrary loan", "other",
 			},
 		},
 		{
-			ID: "digital", Name: "Digital Learning", AnsweredBy: []string{"reference"}, Hours: rota.Always(),
+			ID: "digital", Name: "Digital Learning", AnsweredBy: []string{"reference"}, Hours: rota.AlwaysOpen(),
 			Tags: []string{"log-in", "e-books", "off-campus access", "software", "wifi", "other"},
 		},
 	}

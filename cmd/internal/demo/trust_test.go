@@ -22,7 +22,7 @@ func TestCAIsValidOnlyForTheDemo(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	parse := func(pair clusterca.Pair, err error) tls.Certificate {
+	parse := func(pair clusterca.KeyPair, err error) tls.Certificate {
 		cert, parseErr := tls.X509KeyPair(pair.Cert, pair.Key)
 		if err != nil || parseErr != nil {
 			t.Fatal(err, parseErr)

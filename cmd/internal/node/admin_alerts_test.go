@@ -71,7 +71,7 @@ func backupFault(d *monitoredDesk) fault {
 
 // diskFault sets the reserve to a multiple of the free space.
 func diskFault(d *monitoredDesk, factor float64) fault {
-	free, err := disk.Free(d.cfg.Desk.Dir)
+	free, err := disk.FreeSpace(d.cfg.Desk.Dir)
 	d.must(err)
 
 	usual := d.cfg.Cluster.Reserve
@@ -126,7 +126,7 @@ func ldapFault(d *monitoredDesk) fault {
 }
 
 func TestLastingFailuresReachAdmins(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	for _, tc := range []struct {
 		name      string
@@ -188,7 +188,7 @@ func TestLastingFailuresReachAdmins(t *testing.T) {
 }
 
 func TestAdminWhoConnectsBeforeNextCheckIsTold(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	d := newMonitoredDesk(t)
 	d.healthTiming.Interval = 24 * time.Hour
@@ -202,7 +202,7 @@ func TestAdminWhoConnectsBeforeNextCheckIsTold(t *testing.T) {
 }
 
 func TestProblemDigestIsDaily(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	d := newMonitoredDesk(t)
 	lowDiskFault(d)
@@ -224,7 +224,7 @@ func TestProblemDigestIsDaily(t *testing.T) {
 }
 
 func TestFullDiskIsEmailedOnce(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	d := newMonitoredDesk(t)
 	fault := diskFault(d, 2)
@@ -240,7 +240,7 @@ func TestFullDiskIsEmailedOnce(t *testing.T) {
 }
 
 func TestWhenProblemsAreEmailed(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	hook := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}))
 	t.Cleanup(hook.Close)
@@ -286,7 +286,7 @@ func TestWhenProblemsAreEmailed(t *testing.T) {
 }
 
 func TestSuccessfulSignInClearsRejectedSecret(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := newMonitoredDesk(t)
 	fault := oidcSecretFault(d)
 	d.restart()
@@ -298,7 +298,7 @@ func TestSuccessfulSignInClearsRejectedSecret(t *testing.T) {
 }
 
 func TestUsernameConflictLeavesDigestForFailure(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	d := newMonitoredDesk(t)
 	outage := oidcOutageFault(d)

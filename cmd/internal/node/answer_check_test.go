@@ -11,7 +11,7 @@ import (
 )
 
 func TestHoldingReplyAsksBeforeClosing(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	const holding = "We are looking into this."
 	d := newAgingDesk(t)
 	d.playScenarios([]scenario{{name: "holding reply", run: func(p *patron) {

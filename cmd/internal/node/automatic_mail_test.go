@@ -13,7 +13,7 @@ import (
 
 // The desk cannot tell an out-of-office reply from a voicemail or an automatic forward.
 func TestAutomaticEmailCountsAsAQuestion(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 	d.emailQuestions("maps")

@@ -137,7 +137,7 @@ func (n *Node) calendars(ctx context.Context, now time.Time) ([]desk.Command, er
 				return err
 			}
 
-			special := rota.SpecialOf(r, v.ID)
+			special := rota.SpecialHoursOf(r, v.ID)
 			r, err := r.Rota(v.ID)
 			if err != nil {
 				return err

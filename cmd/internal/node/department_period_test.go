@@ -23,7 +23,7 @@ func TestPeriodAndStaffNoticeOnARealNode(t *testing.T) {
 		ID:               department,
 		Name:             "Reference",
 		Default:          true,
-		Hours:            rota.Always(),
+		Hours:            rota.AlwaysOpen(),
 		StaffNotice:      "Fire drill at noon",
 		StaffNoticeUntil: d.now().Add(time.Hour),
 	})

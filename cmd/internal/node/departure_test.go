@@ -15,7 +15,7 @@ import (
 )
 
 func TestLastMemberOfDepartmentLeaves(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	d := newAgingDesk(t)
 	d.setUpLibrary()

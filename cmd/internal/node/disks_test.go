@@ -23,7 +23,7 @@ import (
 
 // The alarm about a disk says the same as the status.
 func TestDiskAlert(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	heard := make(chan string, 10)
 	srv := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
@@ -43,7 +43,7 @@ func TestDiskAlert(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	free, err := disk.Free(cfg.Desk.Dir)
+	free, err := disk.FreeSpace(cfg.Desk.Dir)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -31,7 +31,7 @@ type emailDesk struct {
 }
 
 func newEmailDesk(t *testing.T) *emailDesk {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := &emailDesk{agingDesk: newAgingDesk(t), lastRead: map[desk.MailPurpose]uint64{}}
 	d.setUpLibrary()
 	for _, account := range []string{"eli", "kim"} {
@@ -114,7 +114,7 @@ func TestOmittedCcGetsNoAnswer(t *testing.T) {
 }
 
 func TestProposalStopsUnseenChatReply(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 	d.connect("ana")

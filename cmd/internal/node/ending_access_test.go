@@ -33,7 +33,7 @@ import (
 // TestEndingAccess tries each credential and live connection over the network, after each way of ending
 // access. TestCredentialsAfterAccessEnds in cluster/desk covers those that need email or a moving clock.
 func TestEndingAccess(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	directory := signontest.StartDirectory(t)
 

@@ -52,7 +52,7 @@ var everyRoute = []route{byEmail, onPage, atBot}
 
 // runExchanges plays each row on a desk of its own.
 func runExchanges(t *testing.T, rows []exchange) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	for _, row := range rows {
 		if row.routes == nil {
 			row.routes = []route{byEmail}

@@ -15,7 +15,7 @@ import (
 )
 
 func TestFormSpamIsBlockedAndDeleted(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 	seller := d.newPatron(notKept)
@@ -47,7 +47,7 @@ func TestFormSpamIsBlockedAndDeleted(t *testing.T) {
 }
 
 func TestSubscriberIsEmailedAboutAssignment(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 	d.newPatron(notKept).askByForm()

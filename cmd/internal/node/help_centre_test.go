@@ -97,7 +97,7 @@ func (d *agingDesk) tinyPNG() []byte {
 }
 
 func TestFAQMigrationKeepsLinks(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 
@@ -252,7 +252,7 @@ func TestFAQWrittenFromTicket(t *testing.T) {
 }
 
 func TestFAQReviewReminderIsSentOnce(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 	d.admin("staff add", adminapi.StaffArgs{Account: "olga", Email: "olga@library.test", NoDevice: true})

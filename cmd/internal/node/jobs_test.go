@@ -35,7 +35,7 @@ func failingJobMetrics(t *testing.T, n *Node) (names []string) {
 }
 
 func TestJobsReportToTheNode(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	withLatestLevel(t, config.Default(), func(_ context.Context, n *Node, _ config.Config) {
 		for _, name := range []string{

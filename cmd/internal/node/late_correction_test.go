@@ -16,7 +16,7 @@ import (
 
 // sendHeldReply answers a new chat's ticket, and returns once the email waits for its undo period to end.
 func sendHeldReply(t *testing.T, to string, cc ...string) (*agingDesk, *patron) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 	d.connect("ana")
@@ -63,7 +63,7 @@ func TestRemovedCcGetsNoHeldReply(t *testing.T) {
 }
 
 func TestCorrectionStopsUnsentTranscript(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := newAgingDesk(t, "mail.server="+testenv.FreeAddr(t)) // the mail server is down
 	d.setUpLibrary()
 	d.connect("ana")
@@ -87,7 +87,7 @@ func TestCorrectionStopsUnsentTranscript(t *testing.T) {
 }
 
 func TestLateEmailShowsItsDate(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 

@@ -15,7 +15,7 @@ import (
 )
 
 func TestImportSizeLimits(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 

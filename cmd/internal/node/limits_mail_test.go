@@ -12,7 +12,7 @@ import (
 )
 
 func TestIncomingMailSizeLimit(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 

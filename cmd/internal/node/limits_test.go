@@ -131,7 +131,7 @@ func numbered(n int) (texts []string) {
 func halves(size int) []string { return []string{letters(size / 2), strings.Repeat("y", size-size/2)} }
 
 func TestPatronSizeLimits(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := newAgingDesk(t, "http.campus_networks=127.0.0.0/8") // for the rate limits
 	d.setUpLibrary()
 	d.connect("ana")
@@ -196,7 +196,7 @@ func TestPatronSizeLimits(t *testing.T) {
 }
 
 func TestStaffSizeLimits(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := newAgingDesk(t, "clocks.mail_hold=1s")
 	d.setUpLibrary()
 	p := d.newPatron(openWork)

@@ -78,7 +78,7 @@ func TestStatusReportsDeniedRelaying(t *testing.T) {
 }
 
 func TestBulkFollowUpReopensTicketOnLowDisk(t *testing.T) {
-	free, err := disk.Free(t.TempDir())
+	free, err := disk.FreeSpace(t.TempDir())
 	if err != nil {
 		t.Fatal(err)
 	}

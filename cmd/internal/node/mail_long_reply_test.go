@@ -31,7 +31,7 @@ func (denyingSession) Data(io.Reader) error {
 }
 
 func TestLongRefusalKeepsMailQueued(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)

@@ -121,7 +121,7 @@ func (d *migratingDesk) migrate() {
 }
 
 func TestMailboxMigrationReportsNothing(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	for name, proceed := range map[string]func(*migratingDesk){
 		"same address": func(d *migratingDesk) {
 			d.stop()
@@ -152,7 +152,7 @@ func TestMailboxMigrationReportsNothing(t *testing.T) {
 }
 
 func TestRevertIsReportedAfterMailboxMigration(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	d := newMigratingDesk(t)
 

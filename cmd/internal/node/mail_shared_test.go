@@ -12,7 +12,7 @@ import (
 )
 
 func TestPagesWarnOfSharedMailbox(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	d := newAgingDesk(t)
 	d.setUpLibrary()

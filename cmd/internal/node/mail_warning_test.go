@@ -16,7 +16,7 @@ import (
 )
 
 func TestOperatorsSeeThatMailFails(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	d := newMonitoredDesk(t)
 	operator := d.newSearchUser("otto", desk.RoleOperator, department)
@@ -46,7 +46,7 @@ func (s unwritableSession) Idle(w *imapserver.UpdateWriter, stop <-chan struct{}
 }
 
 func TestUnwritableFolderIsAProblem(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	d := newMonitoredDesk(t)
 	user := imapmemserver.NewUser("desk", "secret")

@@ -29,7 +29,7 @@ func greetAndLosePatron(d *agingDesk, question, email string) uint64 {
 }
 
 func TestChatAnsweredByEmailIsNotMissed(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 	d.connect("ana")
@@ -51,7 +51,7 @@ func TestChatAnsweredByEmailIsNotMissed(t *testing.T) {
 }
 
 func TestTranscriptsFollowMissedList(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 	d.connect("ana")

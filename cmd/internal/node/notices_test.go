@@ -271,7 +271,7 @@ func (d awayDesk) assertInXMPP(notices []wantedNotice, times int) {
 }
 
 func TestNoticesWaitForSignedOutColleague(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Run("read in the browser", func(t *testing.T) {
 		d := newAwayDesk(t)
 		notices := d.sendEachKind()

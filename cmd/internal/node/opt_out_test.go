@@ -13,7 +13,7 @@ import (
 )
 
 func TestOptedOutChatLeavesNoTextInItsTicket(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 	d.connect("ana")
@@ -38,7 +38,7 @@ func TestOptedOutChatLeavesNoTextInItsTicket(t *testing.T) {
 }
 
 func TestOptOutReachesMergedSplitAndLaterTickets(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 	d.connect("ana")
@@ -101,7 +101,7 @@ func TestOptOutReachesMergedSplitAndLaterTickets(t *testing.T) {
 }
 
 func TestDepartmentWithoutTranscriptsOffersNoneByEmail(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 	d.admin("department add", desk.Department{ID: "health", Name: "Health", NoStore: true})

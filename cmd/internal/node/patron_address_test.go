@@ -14,7 +14,7 @@ import (
 )
 
 func TestOnlyTicketStaffRedirectAReply(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 	trainee := d.newSearchUser("tia", desk.RoleTrainee, department)

@@ -37,7 +37,7 @@ func TestUnreachableMailServerIsReported(t *testing.T) {
 // A place for backups that can't be written is on the list once, and after the cure the backup is
 // made without waiting for the next hour.
 func TestUnwritableBackupDirectory(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	cfg := newConfig(t)
 	cfg.Backup.Dir = filepath.Join(t.TempDir(), "share")

@@ -13,7 +13,7 @@ import (
 )
 
 func TestQuestionTextIsSearchableUntilItExpires(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 	d.admin("department add", desk.Department{ID: "maps", Name: "Maps", RecordsText: true})

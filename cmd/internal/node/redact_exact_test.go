@@ -103,7 +103,7 @@ func (d *agingDesk) uploadOnPage(ticket uint64, content string) (id, link string
 // TestSecretsAreRemovedExactly plants secrets in a ticket, a chat and drafts, and removes them on the
 // pages and through the bot. They must leave the disk, and the text around them must stay.
 func TestSecretsAreRemovedExactly(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 	secret := func() string { return d.newMarker(retained, "secret") }

@@ -59,7 +59,7 @@ func (d *agingDesk) replyQuoting(m *mail.Message) *desk.TicketEntry {
 // TestQuotesDoNotRestoreRemovedText removes a secret after the patron and a forward's recipient have
 // received it, and lets both quote it.
 func TestQuotesDoNotRestoreRemovedText(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 	erase := func(email string) {
@@ -137,7 +137,7 @@ func TestQuotesDoNotRestoreRemovedText(t *testing.T) {
 }
 
 func TestReplyToErasedEmailIsFlagged(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 	p := d.newPatron(openWork)
@@ -177,7 +177,7 @@ func TestReplyToErasedEmailIsFlagged(t *testing.T) {
 }
 
 func TestLateReplyIsLinkedOnBothPages(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 	p := d.newPatron(openWork)

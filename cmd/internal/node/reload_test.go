@@ -27,7 +27,7 @@ import (
 // What the pages change stays when a node starts again, whatever its file says, until somebody
 // changes the file.
 func TestStoredSettingsSurviveRestart(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	cfg := config.Default()
 	cfg.Desk.Dir, cfg.HTTP.Listen, cfg.XMPP.Listen, cfg.Desk.Name = t.TempDir(), "127.0.0.1:0", "127.0.0.1:0", "Willowmere"
 	if err := os.WriteFile(filepath.Join(cfg.Desk.Dir, keyring.File), make([]byte, 32), 0o600); err != nil {

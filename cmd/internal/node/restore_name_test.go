@@ -17,7 +17,7 @@ import (
 )
 
 func TestRestoredDeskName(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	const inFile, onPage, chosen = "Old Library", "Renamed Library", "Chosen Library"
 
 	d := newAgingDesk(t, "desk.name="+inFile)
@@ -65,7 +65,7 @@ func TestRestoredDeskName(t *testing.T) {
 }
 
 func TestRestoreKeepsSavedNameIfEnvironmentOverridesFile(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	const inEnvironment, onPage = "Old Library", "Renamed Library"
 
 	d := newAgingDesk(t, "desk.name="+inEnvironment)

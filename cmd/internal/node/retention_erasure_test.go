@@ -18,7 +18,7 @@ import (
 // TestExportAndErasureCoverEveryMarker plays scenarios of TestRetentionLeavesNoMarker. It looks for
 // their markers in each patron's export, and then erases the patrons.
 func TestExportAndErasureCoverEveryMarker(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := newAgingDesk(t)
 	runStage := d.playScenarios(slices.DeleteFunc(scenarios(), func(s scenario) bool { return !s.erasable }))
 

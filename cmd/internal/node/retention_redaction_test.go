@@ -67,7 +67,7 @@ func nameScenarios() []scenario {
 // TestRedactionAndErasureLeaveOnlyOthersMarkers removes a password, an attachment, a person on Cc and
 // some names from open tickets. Their markers must leave the disk, and all others must stay.
 func TestRedactionAndErasureLeaveOnlyOthersMarkers(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 	removed := func() string { return d.newMarker(retained, "removed") }

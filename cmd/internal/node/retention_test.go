@@ -37,7 +37,7 @@ const (
 //
 // Add new fields to retention_patron_test.go, and new states to retention_scenario_test.go.
 func TestRetentionLeavesNoMarker(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := newAgingDesk(t)
 	runStage := d.playScenarios(scenarios())
 	d.assertEveryFieldCovered()

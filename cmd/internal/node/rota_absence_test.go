@@ -26,7 +26,7 @@ func (d *agingDesk) setRota(shifts ...desk.Shift) {
 }
 
 func TestAbsentStaffAreNoCover(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 	d.setRota(allDayShift("ana"), desk.Shift{Staff: "ben", Days: 1 << time.Tuesday, Every: 1, To: 24 * 60})
@@ -52,7 +52,7 @@ func TestAbsentStaffAreNoCover(t *testing.T) {
 }
 
 func TestFormerRotaMemberKeepsTicketsWhileReplying(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := &emailDesk{agingDesk: newAgingDesk(t), lastRead: map[desk.MailPurpose]uint64{}}
 	d.setUpLibrary()
 	ended := allDayShift("ana")

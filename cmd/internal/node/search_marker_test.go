@@ -23,7 +23,7 @@ import (
 // merges, splits and moves them. After each step, every user must find exactly the markers that
 // their pages show. Add new fields to retention_patron_test.go.
 func TestSearchFindsWhatPagesShow(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 	d.connectTwilio()
@@ -203,7 +203,7 @@ func (u *searchUser) assertShown(want bool, fields ...string) {
 }
 
 func TestSearchResultsAndLinks(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 	d.connectTwilio()

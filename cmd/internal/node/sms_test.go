@@ -26,7 +26,7 @@ import (
 const patronPhone = "+" + phoneMarker + "1"
 
 func newTwilioDesk(t *testing.T) *agingDesk {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 	d.connectTwilio()

@@ -200,7 +200,7 @@ func (d *agingDesk) twilioRequest(address string, form url.Values) *http.Request
 func TestFakeTwilioSignsLikeTheSDK(t *testing.T) {
 	testenv.Integration(t)
 	if testenv.Command("/usr/bin/python3", "-c", "import twilio").Run() != nil {
-		testenv.Missing(t, "python3-twilio is not installed")
+		testenv.SkipMissing(t, "python3-twilio is not installed")
 	}
 
 	const script = `

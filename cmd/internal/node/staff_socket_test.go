@@ -44,7 +44,7 @@ func (d *agingDesk) openPageOf(account string) (await func(kind string) string) 
 }
 
 func TestStaffSocketChecksAccountAndListsHeldText(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 	d.assertText(d.openPageOf("ana")("error"), "other-account")

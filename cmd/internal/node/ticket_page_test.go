@@ -13,7 +13,7 @@ import (
 )
 
 func TestTicketPageAsksBeforeChangingRecipients(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 	otto := d.newSearchUser("otto", desk.RoleOperator, department)

@@ -21,7 +21,7 @@ import (
 type triageDesk struct{ *agingDesk }
 
 func newTriageDesk(t *testing.T, settings ...string) triageDesk {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := triageDesk{newAgingDesk(t, settings...)}
 	d.setUpLibrary()
 	return d

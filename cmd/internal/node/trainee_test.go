@@ -12,7 +12,7 @@ import (
 )
 
 func TestTraineesUnresolvedChatReachesTheTeam(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 	trainee := d.newSearchUser("tia", desk.RoleTrainee, department)

@@ -36,7 +36,7 @@ func leaveAnswerUnseen(d *agingDesk) *patron {
 }
 
 func TestUnseenAnswerIsEmailedInClosedTicket(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := &emailDesk{agingDesk: newAgingDesk(t), lastRead: map[desk.MailPurpose]uint64{}}
 	p := leaveAnswerUnseen(d.agingDesk)
 
@@ -62,7 +62,7 @@ func TestUnseenAnswerIsEmailedInClosedTicket(t *testing.T) {
 }
 
 func TestUnseenAnswerExpiresQuietlyWithoutMailAccount(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := newAgingDesk(t, "mail.server=")
 	leaveAnswerUnseen(d)
 	d.awaitReplies(studentAddress + " deferred")

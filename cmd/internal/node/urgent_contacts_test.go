@@ -13,7 +13,7 @@ import (
 // newUrgentDesk returns a desk whose only safeguarding contact is the viewer vera, and a chat of ana's.
 func newUrgentDesk(t *testing.T) (*agingDesk, uint64) {
 	t.Helper()
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 	d.connect("ana")

@@ -36,7 +36,7 @@ func (d *agingDesk) ingest(ticket uint64, from, text string, cc ...string) desk.
 }
 
 func TestUndoneReplyIsNotExported(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 	p := d.newPatron(retained)
@@ -123,7 +123,7 @@ func (s *greylistingSession) Data(r io.Reader) error {
 }
 
 func TestDeferredCcGetsTheChangedReply(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	const patron, cc, mentioned = "mia@patron.test", "cy@patron.test", "quenby@patron.test"
 
 	for name, remove := range map[string]func(ticket uint64) desk.Command{

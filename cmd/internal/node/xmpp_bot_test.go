@@ -22,7 +22,7 @@ func (d *monitoredDesk) sayToBot(id, want string, bodies ...string) string {
 }
 
 func TestCommandResentAfterRestart(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	d := newMonitoredDesk(t)
 
@@ -37,7 +37,7 @@ func TestCommandResentAfterRestart(t *testing.T) {
 }
 
 func TestMissedChatIsPickedDismissedAndRestored(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	d := newMonitoredDesk(t)
 	d.connect("ana")

@@ -13,7 +13,7 @@ import (
 
 // Chatty sends its state (XEP-0352) as soon as the feature is offered.
 func TestSignInWithClientStateBeforeBinding(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	d := newMonitoredDesk(t)
 

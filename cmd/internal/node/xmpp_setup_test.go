@@ -12,7 +12,7 @@ import (
 
 // Behind a reverse proxy, XMPP clients get the self-issued certificate until the admin sets another.
 func TestSetupAsksForATrustedXMPPCertificate(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := newAgingDesk(t, fmt.Sprintf("xmpp.listen=:%d", testenv.Ports(t, 1)))
 	d.setUpLibrary()
 
@@ -26,7 +26,7 @@ func TestSetupAsksForATrustedXMPPCertificate(t *testing.T) {
 }
 
 func TestSetupOfXMPPIsNotDoneAfterAFailedOrder(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := newAgingDesk(t, fmt.Sprintf("xmpp.listen=:%d", testenv.Ports(t, 1)),
 		"tls.acme.email=it@library.test", "tls.acme.directory=https://"+testenv.FreeAddr(t)+"/directory")
 	d.setUpLibrary()
@@ -48,7 +48,7 @@ func TestSetupOfXMPPIsNotDoneAfterAFailedOrder(t *testing.T) {
 }
 
 func TestPagesSayThatXMPPIsLocalOnly(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	listen := testenv.FreeAddr(t)
 	d := newAgingDesk(t, "xmpp.listen="+listen)
 	d.setUpLibrary()

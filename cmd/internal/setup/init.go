@@ -148,18 +148,18 @@ func (o InitOptions) config() (config.Config, []byte, error) {
 
 // write creates the node's keys, certificates and configuration in dir, and returns the CA's key
 // pair.
-func (o InitOptions) write(dir string, cfg config.Config, text []byte) (clusterca.Pair, error) {
+func (o InitOptions) write(dir string, cfg config.Config, text []byte) (clusterca.KeyPair, error) {
 	a, err := clusterca.NewCA(o.Name+" desk", time.Now())
 	if err != nil {
-		return clusterca.Pair{}, err
+		return clusterca.KeyPair{}, err
 	}
 
 	pair, err := a.Node(o.ID, time.Now())
 	if err != nil {
-		return clusterca.Pair{}, err
+		return clusterca.KeyPair{}, err
 	}
 	if err := os.MkdirAll(filepath.Join(dir, dataDir), 0o700); err != nil {
-		return clusterca.Pair{}, fmt.Errorf("create directory: %w; choose another", err)
+		return clusterca.KeyPair{}, fmt.Errorf("create directory: %w; choose another", err)
 	}
 
 	key := make([]byte, 32)
@@ -176,15 +176,15 @@ func (o InitOptions) write(dir string, cfg config.Config, text []byte) (clusterc
 
 // saveCertificates writes the CA certificate and a server certificate for HTTPS and XMPP. It
 // returns the CA's key pair.
-func saveCertificates(dir string, a *clusterca.CA, cfg config.Config) (clusterca.Pair, error) {
+func saveCertificates(dir string, a *clusterca.CA, cfg config.Config) (clusterca.KeyPair, error) {
 	ca, err := a.Pair()
 	if err != nil {
-		return clusterca.Pair{}, err
+		return clusterca.KeyPair{}, err
 	}
 
 	server, err := a.Server(clusterca.ServerHosts(cfg, ""), time.Now())
 	if err != nil {
-		return clusterca.Pair{}, err
+		return clusterca.KeyPair{}, err
 	}
 
 	return ca, cmp.Or(
@@ -195,7 +195,7 @@ func saveCertificates(dir string, a *clusterca.CA, cfg config.Config) (clusterca
 }
 
 // seed briefly runs the new desk on an ephemeral loopback port, to store its CA and first admin.
-func (o InitOptions) seed(ctx context.Context, dir string, cfg config.Config, ca clusterca.Pair) (link string, err error) {
+func (o InitOptions) seed(ctx context.Context, dir string, cfg config.Config, ca clusterca.KeyPair) (link string, err error) {
 	cfg = cfg.Clone()
 	cfg.Desk.Dir = filepath.Join(dir, dataDir)
 	cfg.HTTP.Listen = "127.0.0.1:0"
@@ -231,7 +231,7 @@ func NewDesk() []desk.Setting {
 }
 
 // addAdmin stores the initial data, creates the first admin and returns their one-time link.
-func (o InitOptions) addAdmin(ctx context.Context, dir string, ca clusterca.Pair) (string, error) {
+func (o InitOptions) addAdmin(ctx context.Context, dir string, ca clusterca.KeyPair) (string, error) {
 	if err := health.WaitReady(ctx, dir); err != nil {
 		return "", err
 	}

@@ -18,7 +18,7 @@ import (
 // A machine whose joining ends at any step, as a kill would end it, goes on with the same words.
 // The desk doesn't wait for it meanwhile: it has one vote and takes commands.
 func TestInterruptedJoin(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	o := options(filepath.Join(t.TempDir(), "desk"))
 	o.Cluster = testenv.FreeAddr(t)
 	_, file, err := Init(t.Context(), o)

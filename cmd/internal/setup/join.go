@@ -80,7 +80,7 @@ func Join(ctx context.Context, o JoinOptions) (r Joined, err error) {
 			err = errors.New("interrupted; run the same command again to resume")
 		}
 	}()
-	defer func() { err = errors.Join(err, HandOver(dir, ".")) }()
+	defer func() { err = errors.Join(err, ChownToDirOwner(dir, ".")) }()
 
 	resumed, err := o.begin(dir)
 	if err != nil {

@@ -10,9 +10,9 @@ import (
 	"syscall"
 )
 
-// HandOver recursively chowns the named root-owned files in dir to dir's owner, so that a node
+// ChownToDirOwner recursively chowns the named root-owned files in dir to dir's owner, so that a node
 // running as that user can write them. It skips missing names, and does nothing unless run as root.
-func HandOver(dir string, names ...string) error {
+func ChownToDirOwner(dir string, names ...string) error {
 	info, err := os.Stat(dir)
 	if os.Geteuid() != 0 || errors.Is(err, fs.ErrNotExist) {
 		return nil

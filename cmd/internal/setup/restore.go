@@ -109,7 +109,7 @@ func Restore(ctx context.Context, o RestoreOptions, onProgress jobs.Progress) (R
 
 	home := filepath.Dir(ConfigFor(dir))
 	return r, errors.Join(err,
-		HandOver(home, filepath.Base(dir), configFile, caFile, serverCertFile, serverKeyFile), HandOver(dir, "."))
+		ChownToDirOwner(home, filepath.Base(dir), configFile, caFile, serverCertFile, serverKeyFile), ChownToDirOwner(dir, "."))
 }
 
 // isTrial reports whether this is a trial restore. Clearing mail.server also selects one, as in earlier

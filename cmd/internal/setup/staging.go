@@ -100,7 +100,7 @@ func (s *staging) commit() error {
 		}
 	}
 
-	if err := HandOver(s.dest, stagingName); err != nil {
+	if err := ChownToDirOwner(s.dest, stagingName); err != nil {
 		return err
 	}
 

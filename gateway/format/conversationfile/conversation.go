@@ -221,7 +221,7 @@ func (c *conversation) hasAnswer(text string) bool {
 // is implausible.
 func (c *conversation) endTime(row sheet.Row, o Options, opened time.Time) time.Time {
 	date, clock := sheet.SplitTimestamp(row, "ended")
-	ended, err := rota.ParseMoment(date+" "+clock, o.Dates, o.Zone)
+	ended, err := rota.ParseTimestamp(date+" "+clock, o.Dates, o.Zone)
 	switch {
 	case date == "" && clock != "":
 		ended = messageTime("", clock, opened, o)

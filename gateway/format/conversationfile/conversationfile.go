@@ -33,7 +33,7 @@ const (
 // Options configures Read.
 type Options struct {
 	Kind        desk.ImportKind // "" to detect it from the file
-	Columns     sheet.Given
+	Columns     sheet.Overrides
 	Dates       rota.DateOrder
 	Zone        *time.Location    // for timestamps without a zone
 	Staff       []*desk.Staff     // accounts to match author names against
@@ -42,7 +42,7 @@ type Options struct {
 
 	Fields map[string][]desk.CustomField // custom fields, by department ID
 
-	KeepHidden bool // see sheet.Kind
+	KeepHidden bool // see sheet.TableKind
 
 	Review bool // the user sees the mapping first, and must decide on a column that may hold messages
 }
@@ -80,8 +80,8 @@ type Department struct {
 // rowGroup locates the rows of one conversation.
 type rowGroup struct {
 	opened  time.Time
-	inDoubt bool          // see isInDoubt
-	rows    []sheet.Place // the first row, then continuation rows or further messages
+	inDoubt bool                // see isInDoubt
+	rows    []sheet.RowPosition // the first row, then continuation rows or further messages
 }
 
 func (g rowGroup) size() (n int) {
@@ -95,12 +95,12 @@ func (g rowGroup) size() (n int) {
 // that describes the columns found. If o.Dates is unset and the day/month order is ambiguous, the
 // error is a *rota.AmbiguousDates.
 func Read(r io.Reader, o Options) (*File, error) {
-	t, err := sheet.Read(r, sheet.Kind{
-		Bytes: MaxFile,
-		Large: "export shorter periods and import them separately",
-		Lines: 20_000,
-		Names: Names(),
-		Given: o.Columns,
+	t, err := sheet.Read(r, sheet.TableKind{
+		Bytes:     MaxFile,
+		Large:     "export shorter periods and import them separately",
+		Lines:     20_000,
+		Names:     Headings(),
+		Overrides: o.Columns,
 
 		Prefixes:   strings.Fields("chat ticket conversation session case request"),
 		Unprefixed: []string{"name", "page"},
@@ -249,13 +249,13 @@ func (f *File) groupRows() (out []rowGroup, err error) {
 			f.Skip(row.Line, "%s", row.Defect())
 		case f.rowPerMessage && known[id] > 0 && id != "":
 			g := &out[known[id]-1]
-			g.rows = append(g.rows, row.Place)
+			g.rows = append(g.rows, row.Position)
 		case len(out) > 0 && id != "" && id == last && openedAt(row) == "":
-			out[len(out)-1].rows = append(out[len(out)-1].rows, row.Place)
+			out[len(out)-1].rows = append(out[len(out)-1].rows, row.Position)
 		case len(out) == desk.MaxImported:
 			return nil, errTooMany
 		default:
-			out = append(out, rowGroup{rows: []sheet.Place{row.Place}})
+			out = append(out, rowGroup{rows: []sheet.RowPosition{row.Position}})
 			last = id
 			if f.rowPerMessage {
 				known[id] = len(out)
@@ -278,7 +278,7 @@ func (f *File) groupRows() (out []rowGroup, err error) {
 // scan validates and sorts the conversations, and collects their authors and departments. It skips
 // those without a valid date or any message.
 func (f *File) scan(rows []rowGroup) error {
-	if f.opts.Dates == rota.Unsure {
+	if f.opts.Dates == rota.UnknownOrder {
 		var dates rota.DateSamples
 		for _, g := range rows[:min(len(rows), maxDateSamples)] {
 			row := f.table.At(g.rows[0])
@@ -303,7 +303,7 @@ func (f *File) scan(rows []rowGroup) error {
 		}
 
 		row := f.table.At(g.rows[0])
-		opened, err := rota.ParseMoment(openedAt(row), f.opts.Dates, f.opts.Zone)
+		opened, err := rota.ParseTimestamp(openedAt(row), f.opts.Dates, f.opts.Zone)
 		switch {
 		case openedAt(row) == "":
 			f.Skip(row.Line, "there is no date")
@@ -372,7 +372,7 @@ func (f *File) scan(rows []rowGroup) error {
 	}
 
 	f.noteJoined()
-	slices.SortStableFunc(f.Remarks, func(a, b sheet.Remark) int { return a.Line - b.Line })
+	slices.SortStableFunc(f.Remarks, func(a, b sheet.Warning) int { return a.Line - b.Line })
 
 	slices.SortStableFunc(f.groups, func(a, b rowGroup) int { return a.opened.Compare(b.opened) })
 	for _, d := range departments {

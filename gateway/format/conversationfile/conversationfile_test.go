@@ -189,7 +189,7 @@ func TestReadReportsProblems(t *testing.T) {
 	}
 
 	o := options()
-	o.Columns = sheet.Given{"when": "opened", "log": "transcript"}
+	o.Columns = sheet.Overrides{"when": "opened", "log": "transcript"}
 	if got := formatResult(Read(strings.NewReader("When,Log\n2026-01-01,Mia: a\n"), o)); !strings.Contains(got, "Mia: a") {
 		t.Errorf("columns that were named: %s", got)
 	}

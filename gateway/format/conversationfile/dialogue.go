@@ -20,7 +20,7 @@ const (
 
 // turn summarises a row, as evidence of which rows belong together.
 type turn struct {
-	place  sheet.Place
+	place  sheet.RowPosition
 	at     time.Time
 	timed  bool   // the row has a time of day
 	sender string // normalized; "" if anonymous
@@ -34,7 +34,7 @@ type thread []turn
 // readThreads returns a thread for each group.
 func (f *File) readThreads(groups []rowGroup) []thread {
 	dated := *f
-	if f.opts.Dates == rota.Unsure {
+	if f.opts.Dates == rota.UnknownOrder {
 		dated.opts.Dates = f.likelyDateOrder()
 	}
 
@@ -72,7 +72,7 @@ func (f *File) readTurn(row sheet.Row, previous time.Time) turn {
 	author := desk.CutBytes(cmp.Or(row.Cell("author"), row.Cell("author id")), 200)
 	side := cmp.Or(sideNamed(row.Cell("author role")), sideNamed(author))
 	x := turn{
-		place: row.Place,
+		place: row.Position,
 		at:    previous,
 		staff: side != desk.FromPatron && (side != "" || f.staff.proves(author)),
 		asks:  strings.Contains(row.Text(textColumn(f.table)), "?"),

@@ -26,12 +26,12 @@ func TestDifferentPatronsStayApartUntilAdviceIsFollowed(t *testing.T) {
 		file = withDates(file)
 		assertSides(t, file, "Mia:p;Tom:p;Sam:p;Kim:p;")
 
-		given := sheet.Given{}
+		overrides := sheet.Overrides{}
 		for _, m := range regexp.MustCompile(`«([\w ]+)» to "(\w+)"`).FindAllStringSubmatch(formatResult(readMapped(file, nil)), -1) {
-			given[sheet.Key(m[1])] = m[2]
+			overrides[sheet.Key(m[1])] = m[2]
 		}
-		if got := formatResult(readMapped(file, given)); !strings.Contains(got, "are joined") {
-			t.Errorf("with %v: got %s, want joined rows", given, got)
+		if got := formatResult(readMapped(file, overrides)); !strings.Contains(got, "are joined") {
+			t.Errorf("with %v: got %s, want joined rows", overrides, got)
 		}
 	}
 

@@ -12,10 +12,10 @@ import (
 	"refdesk/gateway/format/sheet"
 )
 
-// Names returns the recognised column headings for each field. A timestamp field may have separate
+// Headings returns the recognised column headings for each field. A timestamp field may have separate
 // columns for the date and the time.
-func Names() sheet.Names {
-	return sheet.Names{
+func Headings() sheet.Headings {
+	return sheet.Headings{
 		"id": "chatid ticketid conversationid questionid transcriptid chatnumber ticketnumber " +
 			"trackingid ticketnummer numerodeticket numeroduticket idduticket iddelticket " +
 			"iddeticket | id number nummer numero nr | ticket",

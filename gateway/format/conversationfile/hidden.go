@@ -10,7 +10,7 @@ func (f *File) noteHidden() {
 		return
 	}
 
-	var imported []sheet.Place
+	var imported []sheet.RowPosition
 	for _, g := range f.groups {
 		imported = append(imported, g.rows...)
 	}

@@ -154,7 +154,7 @@ func takeDailyID(t *sheet.Table) bool {
 
 // preferredHeading returns the heading of the column that is read first for a field, or "".
 func (f *File) preferredHeading(field string) string {
-	for heading := range f.table.At(sheet.Place{}).Texts(field) {
+	for heading := range f.table.At(sheet.RowPosition{}).Texts(field) {
 		return heading
 	}
 	return ""

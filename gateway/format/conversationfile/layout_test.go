@@ -10,9 +10,9 @@ import (
 	"refdesk/gateway/format/sheet"
 )
 
-func readMapped(file string, given sheet.Given) (*File, error) {
+func readMapped(file string, overrides sheet.Overrides) (*File, error) {
 	o := options()
-	o.Columns = given
+	o.Columns = overrides
 	return Read(strings.NewReader(file), o)
 }
 
@@ -20,9 +20,9 @@ func readMapped(file string, given sheet.Given) (*File, error) {
 // every column confirmed, as the import page submits them.
 func assertSides(t *testing.T, file, want string) {
 	t.Helper()
-	given := sheet.Given{}
+	overrides := sheet.Overrides{}
 	for range 2 {
-		f, err := readMapped(file, given)
+		f, err := readMapped(file, overrides)
 		if err != nil {
 			t.Errorf("%s\ngot %v", file, err)
 			return
@@ -38,11 +38,11 @@ func assertSides(t *testing.T, file, want string) {
 			got += ";"
 		}
 		if got != want {
-			t.Errorf("%s\nwith %v: got %q, want %q", file, given, got, want)
+			t.Errorf("%s\nwith %v: got %q, want %q", file, overrides, got, want)
 		}
 
 		for _, c := range f.Columns {
-			given[sheet.Key(c.Heading)] = c.Holds
+			overrides[sheet.Key(c.Heading)] = c.Holds
 		}
 	}
 }
@@ -105,13 +105,13 @@ func TestUnknownColumnOfSentencesNeedsAChoice(t *testing.T) {
 	const row = "\n2026-11-17,Obituary,I am looking for a notice from May 1952."
 	for _, tc := range []struct {
 		headings string
-		given    sheet.Given
+		given    sheet.Overrides
 		want     string
 	}{
 		{"Date,Subject,Enquiry", nil, "«Enquiry» is ignored, so only subjects"},
 		{"Date,Name,Enquiry", nil, "error: the column «Enquiry»"},
-		{"Date,Subject,Enquiry", sheet.Given{"enquiry": "message"}, `patron : "I am looking`},
-		{"Date,Subject,Enquiry", sheet.Given{"enquiry": ""}, `patron : "Obituary"`},
+		{"Date,Subject,Enquiry", sheet.Overrides{"enquiry": "message"}, `patron : "I am looking`},
+		{"Date,Subject,Enquiry", sheet.Overrides{"enquiry": ""}, `patron : "Obituary"`},
 		{"Date,Subject,Staff notes", nil, `patron : "Obituary"`},
 		{"Date,Question,Outcome", nil, `patron : "Obituary"`},
 	} {

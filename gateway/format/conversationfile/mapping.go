@@ -18,10 +18,10 @@ func (f *File) mapAssignees(groups []rowGroup) {
 	guess := func(_, cell string) sheet.Guess {
 		name := f.parseAssignee(cell)
 		if name == "" {
-			return sheet.Sure(sheet.NotLinked)
+			return sheet.SureGuess(sheet.NotLinked)
 		}
 		if s := f.staff.find(name); s != nil {
-			return sheet.Sure(s.Account)
+			return sheet.SureGuess(s.Account)
 		}
 		return people.Guess(name)
 	}

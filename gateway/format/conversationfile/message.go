@@ -30,14 +30,14 @@ func textColumn(t *sheet.Table) string {
 
 // sentAt returns a message's timestamp. ok is false if it is missing, invalid or in the future.
 func (f *File) sentAt(row sheet.Row) (at time.Time, ok bool) {
-	at, err := rota.ParseMoment(cmp.Or(sheet.Timestamp(row, "sent"), openedAt(row)), f.opts.Dates, f.opts.Zone)
+	at, err := rota.ParseTimestamp(cmp.Or(sheet.Timestamp(row, "sent"), openedAt(row)), f.opts.Dates, f.opts.Zone)
 	return at, err == nil && !at.After(f.opts.Now)
 }
 
 // sortMessages sorts message rows chronologically, with undated ones last.
-func (f *File) sortMessages(rows []sheet.Place) {
+func (f *File) sortMessages(rows []sheet.RowPosition) {
 	type timedRow struct {
-		row sheet.Place
+		row sheet.RowPosition
 		at  time.Time
 	}
 

@@ -49,7 +49,7 @@ func (f *File) Readings(times []desk.Time) (readings []Reading) {
 
 // addGroups adds the conversations whose first row is in starts.
 func (f *File) addGroups(groups []rowGroup, starts map[int]time.Time) {
-	isStart := func(row sheet.Place) bool { return !starts[row.Line()].IsZero() }
+	isStart := func(row sheet.RowPosition) bool { return !starts[row.Line()].IsZero() }
 	for _, g := range groups {
 		if !slices.ContainsFunc(g.rows, isStart) || g.size() > maxConversationBytes {
 			continue
@@ -92,7 +92,7 @@ func (f *File) findTimings(times []desk.Time) (timings []timing) {
 func (f *File) findStarts(times []desk.Time, order rota.DateOrder) map[int]time.Time {
 	starts := map[int]time.Time{}
 	for row := range f.table.Peek() {
-		opened, err := rota.ParseMoment(openedAt(row), order, time.UTC)
+		opened, err := rota.ParseTimestamp(openedAt(row), order, time.UTC)
 		if err != nil || !anyBetween(times, opened.AddDate(0, 0, -1), opened.AddDate(0, 0, 3)) {
 			continue
 		}

@@ -69,7 +69,7 @@ func normalizeTimestamps(text string, opened time.Time, o Options) string {
 		elapsed, err := time.ParseDuration(strings.ReplaceAll(stamp, " ", ""))
 		at := opened.Add(elapsed)
 		if err != nil {
-			at, err = rota.ParseMoment(stamp, o.Dates, o.Zone)
+			at, err = rota.ParseTimestamp(stamp, o.Dates, o.Zone)
 		}
 		if err != nil {
 			return prefix
@@ -171,13 +171,13 @@ func cutNoteSuffix(name string) (author string, note bool) {
 // missing date and replaces an invalid timestamp.
 func messageTime(day, clock string, last time.Time, o Options) time.Time {
 	if day != "" {
-		at, err := rota.ParseMoment(day+" "+clock, o.Dates, o.Zone)
+		at, err := rota.ParseTimestamp(day+" "+clock, o.Dates, o.Zone)
 		if ambiguous, ok := errors.AsType[*rota.AmbiguousDates](err); ok { // choose the date closest to last
 			order := rota.DayFirst
 			if rota.DateOf(ambiguous.Month).Sub(last).Abs() < rota.DateOf(ambiguous.Day).Sub(last).Abs() {
 				order = rota.MonthFirst
 			}
-			at, err = rota.ParseMoment(day+" "+clock, order, o.Zone)
+			at, err = rota.ParseTimestamp(day+" "+clock, order, o.Zone)
 		}
 
 		if err == nil && !at.After(o.Now) {
@@ -187,7 +187,7 @@ func messageTime(day, clock string, last time.Time, o Options) time.Time {
 	}
 
 	last = last.In(o.Zone)
-	at, err := rota.ParseMoment(last.Format(time.DateOnly)+" "+clock, o.Dates, o.Zone)
+	at, err := rota.ParseTimestamp(last.Format(time.DateOnly)+" "+clock, o.Dates, o.Zone)
 	if err != nil {
 		return last
 	}

@@ -28,8 +28,8 @@ func (r Reading) Starts(n int) []Start {
 	opened := r.groups[n].opened
 	row := r.table.At(r.groups[n].rows[0])
 
-	inUTC, _ := rota.ParseMoment(openedAt(row), r.opts.Dates, time.UTC) // findStarts has parsed it
-	elsewhere, _ := rota.ParseMoment(openedAt(row), r.opts.Dates, time.FixedZone("", 1))
+	inUTC, _ := rota.ParseTimestamp(openedAt(row), r.opts.Dates, time.UTC) // findStarts has parsed it
+	elsewhere, _ := rota.ParseTimestamp(openedAt(row), r.opts.Dates, time.FixedZone("", 1))
 	if hasOwnOffset := inUTC.Equal(elsewhere); hasOwnOffset {
 		return startsAt(opened, r.times, false)
 	}
@@ -52,7 +52,7 @@ func (r Reading) MessagesAt(n int, times []desk.Time) (lines []int) {
 
 	for _, row := range rows {
 		text := openedAt(r.table.At(row))
-		at, err := rota.ParseMoment(text, r.opts.Dates, time.UTC)
+		at, err := rota.ParseTimestamp(text, r.opts.Dates, time.UTC)
 		if len(times) == 0 || text == first || err != nil || len(startsInAnyZone(at.UTC(), times, r.zone)) > 0 {
 			lines = append(lines, row.Line())
 		}

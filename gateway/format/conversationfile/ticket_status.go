@@ -88,9 +88,9 @@ func (f *File) listStatus(values *sheet.Mapper, c *conversation, row sheet.Row) 
 		case !known:
 			return sheet.Suggest(string(desk.TicketOpen))
 		case state == desk.TicketNew:
-			return sheet.Sure(string(desk.TicketOpen))
+			return sheet.SureGuess(string(desk.TicketOpen))
 		}
-		return sheet.Sure(string(state))
+		return sheet.SureGuess(string(state))
 	})
 	if !v.Mapped() && !c.inDoubt && !f.notedStatuses[v.Text] {
 		f.notedStatuses[v.Text] = true

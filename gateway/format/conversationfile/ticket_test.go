@@ -81,7 +81,7 @@ line 0: «Reply messages» and «Replies» differ in 1 of the rows, first on lin
 
 func TestTicketStatus(t *testing.T) {
 	o := options()
-	o.Columns = sheet.Given{sheet.ValueKey("Status", "Parked"): "pending"}
+	o.Columns = sheet.Overrides{sheet.ValueKey("Status", "Parked"): "pending"}
 
 	for cells, want := range map[string]desk.TicketState{
 		"Waiting for support,":            desk.TicketOpen,

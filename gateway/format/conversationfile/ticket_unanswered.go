@@ -16,7 +16,7 @@ import (
 const recentDays = 90
 
 // unansweredDoubt has ticket states as the IDs of its options.
-var unansweredDoubt = sheet.Doubt{ID: "unanswered", Options: []sheet.Option{
+var unansweredDoubt = sheet.OpenQuestion{ID: "unanswered", Options: []sheet.Option{
 	{ID: string(desk.TicketOpen), Label: "Import as waiting for staff"},
 	{ID: string(desk.TicketClosed), Label: "Import as closed"},
 }}

@@ -12,7 +12,7 @@ import (
 
 // noteLinkColumn warns if the column of old URLs may hold links for patrons instead. An ID, in the row
 // or in the URL, shows that the file is another system's export.
-func (t *Table) noteLinkColumn(rows *sheet.Table, given sheet.Given) {
+func (t *Table) noteLinkColumn(rows *sheet.Table, overrides sheet.Overrides) {
 	if !rows.Has("url") || rows.Has("id") {
 		return
 	}
@@ -21,7 +21,7 @@ func (t *Table) noteLinkColumn(rows *sheet.Table, given sheet.Given) {
 		for heading, cell := range row.Cells("url") {
 			u, err := url.Parse(cell)
 			hasID := err == nil && idOf(u) != ""
-			if cell == "" || hasID || given[sheet.Key(heading)] != "" {
+			if cell == "" || hasID || overrides[sheet.Key(heading)] != "" {
 				continue
 			}
 

@@ -28,7 +28,7 @@ func TestDoubtfulReadingsGetOneWarning(t *testing.T) {
 		{"# How do I print?\n\nUpstairs.\n## Need colour?\nAsk.\n", ""},
 		{"# Printing\nslug: printing\n\n## Need colour?\nAsk.\n", ""},
 	} {
-		got, err := faqfile.Read(strings.NewReader(tc.file), faqfile.Options{Given: sheet.Given{"chosen": "url"}})
+		got, err := faqfile.Read(strings.NewReader(tc.file), faqfile.Options{Overrides: sheet.Overrides{"chosen": "url"}})
 		switch {
 		case err != nil:
 			t.Errorf("%q: %v", tc.file, err)

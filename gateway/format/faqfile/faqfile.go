@@ -35,7 +35,7 @@ func Read(r io.Reader, o Options) (*Table, error) {
 	}
 
 	if !o.Table { // readTable reports a file that can't be decoded
-		if text, decoding, err := sheet.Decode(data, o.Given.Encoding()); err == nil && isQuestion(strings.TrimSpace(text)) {
+		if text, decoding, err := sheet.Decode(data, o.Overrides.Encoding()); err == nil && isQuestion(strings.TrimSpace(text)) {
 			t := &Table{}
 			decoding.Describe(&t.Report)
 			return t, t.readText(text)
@@ -49,9 +49,9 @@ func Read(r io.Reader, o Options) (*Table, error) {
 	return t, err
 }
 
-// Same reports whether two FAQs have the same content and metadata. Slugs are not compared, and
+// SameContent reports whether two FAQs have the same content and metadata. Slugs are not compared, and
 // a Safe Link equals its target.
-func Same(a, b desk.FAQ) bool {
+func SameContent(a, b desk.FAQ) bool {
 	return a.Question == b.Question && safelink.Unwrap(a.Answer) == safelink.Unwrap(b.Answer) &&
 		a.State == b.State && a.Language == b.Language && a.Library == b.Library &&
 		a.OldID == b.OldID && a.OldURL == b.OldURL &&

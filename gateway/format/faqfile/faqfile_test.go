@@ -125,7 +125,7 @@ func TestTextFromAWordProcessor(t *testing.T) {
 		{Question: "Where is the key?", Answer: "In the safe.", State: desk.FAQDraft},
 		{Question: "Is there a lift?", Answer: "Yes.", State: desk.FAQPublished, Also: []string{"elevator"}},
 	}
-	if err != nil || !slices.EqualFunc(got.FAQs, want, Same) {
+	if err != nil || !slices.EqualFunc(got.FAQs, want, SameContent) {
 		t.Errorf("got %+v, %v", got, err)
 	}
 }

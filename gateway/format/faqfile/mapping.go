@@ -14,10 +14,10 @@ import (
 
 // Options configures Read.
 type Options struct {
-	Given  sheet.Given
-	Table  bool          // parse as a table instead of detecting the format
-	Review bool          // the user sees the mapping before importing
-	Staff  []*desk.Staff // possible owners
+	Overrides sheet.Overrides
+	Table     bool          // parse as a table instead of detecting the format
+	Review    bool          // the user sees the mapping before importing
+	Staff     []*desk.Staff // possible owners
 }
 
 const (
@@ -45,7 +45,7 @@ type mapper struct {
 // newMapper completes the table's column mapping, and initialises report.
 func newMapper(rows *sheet.Table, o Options, report *sheet.Report) *mapper {
 	m := &mapper{visibility: detectVisibility(rows), report: &sheet.Report{}, owners: sheet.NewPeople("Owner", o.Staff)}
-	m.values = sheet.NewMapper(m.report, o.Given, false)
+	m.values = sheet.NewMapper(m.report, o.Overrides, false)
 	m.trial = true // for Grants
 
 	if o.Review && len(o.Staff) > 0 {
@@ -75,18 +75,18 @@ func newMapper(rows *sheet.Table, o Options, report *sheet.Report) *mapper {
 	*report = rows.Report()
 	rows.NoteDiscarded(report, "state", "public", "draft", "visible from", "visible until", "label", sheet.GroupField)
 	m.report = report
-	m.values = sheet.NewMapper(report, o.Given, o.Review)
+	m.values = sheet.NewMapper(report, o.Overrides, o.Review)
 	m.allRows = !check.HasStatus && !rows.Has(sheet.GroupField)
 	if !o.Review {
-		explainGroups(report, o.Given)
+		explainGroups(report, o.Overrides)
 	}
 	return m
 }
 
 // explainGroups warns about each group column that the user did not choose.
-func explainGroups(report *sheet.Report, given sheet.Given) {
+func explainGroups(report *sheet.Report, overrides sheet.Overrides) {
 	for _, c := range report.Columns {
-		if c.Holds == sheet.GroupField && given[sheet.Key(c.Heading)] == "" {
+		if c.Holds == sheet.GroupField && overrides[sheet.Key(c.Heading)] == "" {
 			report.Note(0, "the column «%.60s» may restrict access, so check how its values are mapped; if it is harmless, "+
 				"ignore it (--map %q)", c.Heading, c.Heading+"=")
 		}
@@ -206,9 +206,9 @@ func valueClass(field, heading, cell string) string {
 
 func publishIf(public bool) sheet.Guess {
 	if public {
-		return sheet.Sure(asPublished)
+		return sheet.SureGuess(asPublished)
 	}
-	return sheet.Sure(asDraft)
+	return sheet.SureGuess(asDraft)
 }
 
 func (m *mapper) guess(field, heading, text string) sheet.Guess {
@@ -230,13 +230,13 @@ func (m *mapper) guess(field, heading, text string) sheet.Guess {
 		if restricted || text == "" || publicStates.Has(text) {
 			return publishIf(!restricted)
 		}
-		return sheet.Assume(asPublished)
+		return sheet.AssumedGuess(asPublished)
 	default: // all rows
 		if len(m.report.Unread) == 0 {
-			return sheet.Sure(asPublished)
+			return sheet.SureGuess(asPublished)
 		}
 	}
-	return sheet.Likely(asPublished)
+	return sheet.LikelyGuess(asPublished)
 }
 
 func (m *mapper) guessStatus(field, heading, text string) sheet.Guess {
@@ -247,11 +247,11 @@ func (m *mapper) guessStatus(field, heading, text string) sheet.Guess {
 
 	switch {
 	case isStaffOnly(text):
-		return sheet.Sure(asStaffOnly)
+		return sheet.SureGuess(asStaffOnly)
 	case text == "" && field == sheet.GroupField:
 		return sheet.Suggest(asPublished)
 	case text == "":
-		return sheet.Likely(asPublished)
+		return sheet.LikelyGuess(asPublished)
 	case known:
 		return publishIf(public)
 	case telltaleStates.HasWord(text):

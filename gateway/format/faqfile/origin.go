@@ -53,8 +53,8 @@ func (t *Table) readOrigin(row sheet.Row, faq *desk.FAQ) {
 	faq.OldURL = page
 }
 
-// HadName reports whether name was an FAQ's ID, or the last element of its URL, in the previous system.
-func HadName(faq *desk.FAQ, name string) bool {
+// HadOldName reports whether name was an FAQ's ID, or the last element of its URL, in the previous system.
+func HadOldName(faq *desk.FAQ, name string) bool {
 	if strings.EqualFold(faq.OldID, name) {
 		return name != ""
 	}
@@ -69,7 +69,7 @@ func HadName(faq *desk.FAQ, name string) bool {
 // OldNameKey returns the same key for names that differ only in case.
 func OldNameKey(name string) string { return strings.ToLower(strings.ToUpper(name)) }
 
-// OldNameKeys returns the distinct keys of all names for which HadName can be true.
+// OldNameKeys returns the distinct keys of all names for which HadOldName can be true.
 func OldNameKeys(faq *desk.FAQ) []string {
 	names := []string{faq.OldID}
 	if u, err := url.Parse(faq.OldURL); err == nil && faq.OldURL != "" {

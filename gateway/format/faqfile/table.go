@@ -20,21 +20,21 @@ import (
 )
 
 // tableKind returns the sheet options for FAQ tables.
-func tableKind(given sheet.Given) sheet.Kind {
-	return sheet.Kind{
-		Bytes:    MaxFile,
-		Large:    "split it",
-		Lines:    5000,
-		Given:    given,
-		Names:    Names(),
-		Prefixes: []string{"faq", "kb", "knowledge", "article", "entry", "page"},
+func tableKind(overrides sheet.Overrides) sheet.TableKind {
+	return sheet.TableKind{
+		Bytes:     MaxFile,
+		Large:     "split it",
+		Lines:     5000,
+		Overrides: overrides,
+		Names:     Headings(),
+		Prefixes:  []string{"faq", "kb", "knowledge", "article", "entry", "page"},
 	}
 }
 
-// Names returns the recognised column headings for each field, including those of LibAnswers,
+// Headings returns the recognised column headings for each field, including those of LibAnswers,
 // Zendesk and WordPress, and translations.
-func Names() sheet.Names {
-	return sheet.Names{
+func Headings() sheet.Headings {
+	return sheet.Headings{
 		"question": "question questions frage pregunta | title posttitle articletitle titre titel " +
 			"titulo | subject sujet betreff asunto | faq",
 		"answer": "answer answers response antwort respuesta reponse | body content text postcontent " +
@@ -110,7 +110,7 @@ type Source struct {
 // split at semicolons, pipes and newlines. Invalid rows are skipped and reported. On error, the
 // returned Table still describes any columns found.
 func readTable(r io.Reader, o Options) (*Table, error) {
-	rows, err := sheet.Read(r, tableKind(o.Given))
+	rows, err := sheet.Read(r, tableKind(o.Overrides))
 	if err != nil {
 		return &Table{}, err
 	}
@@ -142,11 +142,11 @@ func readTable(r io.Reader, o Options) (*Table, error) {
 		}
 	}
 
-	t.noteLinkColumn(rows, o.Given)
+	t.noteLinkColumn(rows, o.Overrides)
 
 	shortcodes := isWordPressExport(rows.Heads)
 	slugs := newFileSlugs()
-	var imported []sheet.Place
+	var imported []sheet.RowPosition
 
 	for {
 		row, ok := rows.Next()
@@ -190,7 +190,7 @@ func readTable(r io.Reader, o Options) (*Table, error) {
 		t.Held[faq.Slug] = visibility.held
 		t.FAQs = append(t.FAQs, faq)
 		t.Sources = append(t.Sources, source)
-		imported = append(imported, row.Place)
+		imported = append(imported, row.Position)
 	}
 }
 

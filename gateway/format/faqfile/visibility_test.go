@@ -14,10 +14,10 @@ import (
 func TestRestrictedFAQsAreDrafts(t *testing.T) {
 	for _, tc := range []struct {
 		headings, public, restricted string
-		given                        sheet.Given
+		given                        sheet.Overrides
 	}{
 		{"draft", "FALSE", "TRUE", nil},
-		{"draft", "false", "true", sheet.Given{"draft": "state"}},
+		{"draft", "false", "true", sheet.Overrides{"draft": "state"}},
 		{"user_segment_ids", "[]", "[7]", nil},
 		{"Status,Visibility", "Published,Everyone", "Published,Faculty", nil},
 		{"Status,Group", "Published,Loans", "Published,Desk (internal)", nil},
@@ -52,7 +52,7 @@ func TestRestrictedFAQsAreDrafts(t *testing.T) {
 		{"published_at", "1/25/2020", "2098-01-01", nil},
 	} {
 		file := fmt.Sprintf("title,body,%s\nA?,a,%s\nB?,b,%s\n", tc.headings, tc.public, tc.restricted)
-		got := formatResult(Read(strings.NewReader(file), Options{Given: tc.given, Table: true}))
+		got := formatResult(Read(strings.NewReader(file), Options{Overrides: tc.given, Table: true}))
 		if !strings.HasPrefix(got, "published a ") || !strings.Contains(got, "\ndraft b ") || strings.Contains(got, "secret") {
 			t.Errorf("%s: got\n%swant only A published", tc.headings, got)
 		}
@@ -74,7 +74,7 @@ func TestNumberAndShortAnswerColumns(t *testing.T) {
 func TestUnknownColumns(t *testing.T) {
 	for _, tc := range []struct {
 		headings, first, second, want string
-		given                         sheet.Given
+		given                         sheet.Overrides
 	}{
 		{"Tier", "Front", "Back", "warn", nil},
 		{"Tier", "", "2", "warn", nil},
@@ -82,7 +82,7 @@ func TestUnknownColumns(t *testing.T) {
 		{"Pulled on", "", "2026-01-05", "unmapped", nil},
 		{"Campus access", "A", "B", "unmapped", nil},
 		{"Status,Clearance", "Public,Front", "Public,Back", "unmapped", nil},
-		{"Clearance", "Front", "Back", "import", sheet.Given{"clearance": ""}},
+		{"Clearance", "Front", "Back", "import", sheet.Overrides{"clearance": ""}},
 		{"Status,Stale", "Public,yes", "Public,no", "warn", nil},
 		{"Tier", "Front", "front", "import", nil},
 		{"Legacy ID,Ref,Checked", "1,K-101,2026-01-05", "2,K-102,2026-02-05", "import", nil},
@@ -90,7 +90,7 @@ func TestUnknownColumns(t *testing.T) {
 		{"Background", "", "This comes up at the start of term", "import", nil},
 	} {
 		file := fmt.Sprintf("title,body,%s\nA?,a,%s\nB?,b,%s\n", tc.headings, tc.first, tc.second)
-		table, err := Read(strings.NewReader(file), Options{Given: tc.given, Table: true})
+		table, err := Read(strings.NewReader(file), Options{Overrides: tc.given, Table: true})
 
 		got := formatResult(table, err)
 		switch {

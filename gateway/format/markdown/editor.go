@@ -22,16 +22,16 @@ const MaxEditorHTML = 256 << 10
 // ErrTooLong means that the Markdown for the editor's HTML would be too long to render or store.
 var ErrTooLong = errors.New("markdown: the answer is too long")
 
-// Obstacle is a reason why the formatted editor cannot edit a source.
-type Obstacle string
+// EditorObstacle is a reason why the formatted editor cannot edit a source.
+type EditorObstacle string
 
 // The obstacles.
 const (
-	NoObstacle       Obstacle = ""
-	HasHTML          Obstacle = "html"       // tags or comments, which the editor would drop
-	HasRemotePicture Obstacle = "picture"    // a picture on another site, which the editor would save as a link
-	HasLinkDetails   Obstacle = "link"       // a link's title, or a target that is not rendered
-	WouldAlter       Obstacle = "formatting" // the round trip changes what readers see
+	NoObstacle       EditorObstacle = ""
+	HasHTML          EditorObstacle = "html"       // tags or comments, which the editor would drop
+	HasRemotePicture EditorObstacle = "picture"    // a picture on another site, which the editor would save as a link
+	HasLinkDetails   EditorObstacle = "link"       // a link's title, or a target that is not rendered
+	WouldAlter       EditorObstacle = "formatting" // the round trip changes what readers see
 )
 
 // harmlessHTML removes the HTML that the editor can replace: line breaks, and the comment with which
@@ -39,7 +39,7 @@ const (
 var harmlessHTML = strings.NewReplacer("<br>", " ", "<br/>", " ", "<br />", " ", "<!--THE END-->", "")
 
 // ToEditor converts a source to the editor's HTML. Pictures are loaded from the URL files.
-func ToEditor(source, files string) (page string, obstacle Obstacle) {
+func ToEditor(source, files string) (page string, obstacle EditorObstacle) {
 	blocks := readSource(source)
 	page = editorHTML(blocks, files)
 

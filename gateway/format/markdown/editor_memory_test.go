@@ -78,7 +78,7 @@ func peakMemory(t *testing.T) (size int) {
 func TestHostileHTMLNeedsLittleMemory(t *testing.T) {
 	const isChild, limit = "REFDESK_TEST_HTML_MEMORY", 128 << 20
 
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	if os.Getenv(isChild) == "" {
 		child := testenv.CommandContext(t.Context(), os.Args[0], "-test.run", "^"+t.Name()+"$")
 		child.Env = append(os.Environ(), isChild+"=1")

@@ -149,7 +149,7 @@ func TestToEditor(t *testing.T) {
 }
 
 func TestToEditorNamesObstacles(t *testing.T) {
-	for source, want := range map[string]Obstacle{
+	for source, want := range map[string]EditorObstacle{
 		"a <!-- ask Kim -->":                     HasHTML,
 		`<iframe src="https://a.example/video">`: HasHTML,
 		"1. a\n2.\n3. b":                         WouldAlter,

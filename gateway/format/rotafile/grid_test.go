@@ -15,12 +15,12 @@ import (
 
 // importGrid maps all headings but the first to kind.
 func importGrid(file, kind string) (Imported, error) {
-	given := sheet.Given{"columna": "times"}
+	overrides := sheet.Overrides{"columna": "times"}
 	header, _, _ := strings.Cut(file, "\n")
 	for _, heading := range strings.Split(header, ",")[1:] {
-		given[sheet.Key(heading)] = kind
+		overrides[sheet.Key(heading)] = kind
 	}
-	return Import([]byte(file), reference("UTC"), sampleStaff(), thursday, ImportOptions{Given: given})
+	return Import([]byte(file), reference("UTC"), sampleStaff(), thursday, ImportOptions{Overrides: overrides})
 }
 
 func assertSameShifts(t rapid.TB, grid, kind, list string) {

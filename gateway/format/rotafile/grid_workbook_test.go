@@ -66,9 +66,9 @@ func gridWorkbook(t rapid.TB, merges string, tables ...string) string {
 
 // importMapped imports a file with the mapping and the staff that these tests share.
 func importMapped(file string) (Imported, error) {
-	given := sheet.Given{"columna": "times", "910": sheet.TimeHeading, "1011": sheet.TimeHeading}
+	overrides := sheet.Overrides{"columna": "times", "910": sheet.TimeHeading, "1011": sheet.TimeHeading}
 	for heading := range strings.FieldsSeq("mon tue wed 11jan 12jan 13jan 20270111 20270112") {
-		given[heading] = sheet.DayHeading
+		overrides[heading] = sheet.DayHeading
 	}
 
 	staff := sampleStaff()
@@ -76,7 +76,7 @@ func importMapped(file string) (Imported, error) {
 		account := sheet.Words(name)[0]
 		staff = append(staff, &desk.Staff{Account: account, Name: name, Role: desk.RoleOperator, Departments: []string{"reference"}})
 	}
-	return Import([]byte(file), reference("UTC"), staff, thursday, ImportOptions{Given: given})
+	return Import([]byte(file), reference("UTC"), staff, thursday, ImportOptions{Overrides: overrides})
 }
 
 // assertShifts compares an import's shifts with a list, in any order.

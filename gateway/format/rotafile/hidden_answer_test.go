@@ -29,17 +29,17 @@ func TestHiddenAndStruckShiftsAreLeftOut(t *testing.T) {
 		"cell of a list":     {list, "", strikeOut("B2"), "ana,tue,10,11"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			given := sheet.Given{
+			overrides := sheet.Overrides{
 				sheet.AnswerKey(sheet.HiddenDoubt): "skip",
 				sheet.AnswerKey(sheet.StruckDoubt): "skip",
 			}
 			if tc.table != list {
-				given["mon"] = sheet.DayHeading
-				given["tue"] = sheet.DayHeading
+				overrides["mon"] = sheet.DayHeading
+				overrides["tue"] = sheet.DayHeading
 			}
 
 			file := editWorkbook(t, gridWorkbook(t, tc.merged, tc.table), tc.edit)
-			in, err := Import([]byte(file), reference("UTC"), sampleStaff(), thursday, ImportOptions{Given: given})
+			in, err := Import([]byte(file), reference("UTC"), sampleStaff(), thursday, ImportOptions{Overrides: overrides})
 			if err != nil || len(in.Doubts) != 1 || in.Doubts[0].Choice != "skip" {
 				t.Errorf("got %v and %+v, want one answered doubt", err, in.Doubts)
 			}

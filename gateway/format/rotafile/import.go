@@ -34,11 +34,11 @@ type Imported struct {
 
 // ImportOptions holds the user's choices and the department's schedule for Import.
 type ImportOptions struct {
-	Order   rota.DateOrder
-	Given   sheet.Given
-	Review  bool           // the user sees the mapping before importing
-	Current []desk.Shift   // the stored rota, which the file replaces from its first date on
-	Special []rota.Special // the department's holidays
+	Order     rota.DateOrder
+	Overrides sheet.Overrides
+	Review    bool                // the user sees the mapping before importing
+	Current   []desk.Shift        // the stored rota, which the file replaces from its first date on
+	Special   []rota.SpecialHours // the department's holidays
 }
 
 // Import parses an iCalendar file (RFC 5545) or a table (see canonicalColumns) into a department's
@@ -61,7 +61,7 @@ func Import(data []byte, d desk.Department, staff []*desk.Staff, now time.Time, 
 		order:      o.Order,
 		givenOrder: o.Order,
 		first:      math.MaxUint32,
-		given:      o.Given,
+		given:      o.Overrides,
 		review:     o.Review,
 		zone:       zone,
 		now:        now,
@@ -71,10 +71,10 @@ func Import(data []byte, d desk.Department, staff []*desk.Staff, now time.Time, 
 		warned:     map[string]bool{},
 		added:      map[string]bool{},
 	}
-	imp.values = sheet.NewMapper(&imp.out.Report, o.Given, o.Review)
+	imp.values = sheet.NewMapper(&imp.out.Report, o.Overrides, o.Review)
 	imp.people = imp.staff.personTarget(staff)
 
-	if text, decoding, ok := calendarText(data, o.Given); ok {
+	if text, decoding, ok := calendarText(data, o.Overrides); ok {
 		decoding.Describe(&imp.out.Report)
 		err = imp.importCalendar(text)
 	} else {
@@ -85,13 +85,13 @@ func Import(data []byte, d desk.Department, staff []*desk.Staff, now time.Time, 
 		err = imp.replace(d, staff, o)
 	}
 
-	slices.SortStableFunc(imp.out.Remarks, func(a, b sheet.Remark) int { return a.Line - b.Line })
+	slices.SortStableFunc(imp.out.Remarks, func(a, b sheet.Warning) int { return a.Line - b.Line })
 	return imp.out, err
 }
 
 // calendarText decodes data and reports whether it is an iCalendar file.
-func calendarText(data []byte, given sheet.Given) (text string, decoding sheet.Decoding, ok bool) {
-	text, decoding, _ = sheet.Decode(data, given.Encoding()) // importTable reports the error, unless it is a workbook
+func calendarText(data []byte, overrides sheet.Overrides) (text string, decoding sheet.Decoding, ok bool) {
+	text, decoding, _ = sheet.Decode(data, overrides.Encoding()) // importTable reports the error, unless it is a workbook
 	text = strings.TrimSpace(text)
 	_, ok = cutPrefixFold(text, "BEGIN:VCALENDAR")
 	return text, decoding, ok
@@ -101,7 +101,7 @@ func calendarText(data []byte, given sheet.Given) (text string, decoding sheet.D
 type importer struct {
 	order        rota.DateOrder // for dates in a table
 	givenOrder   rota.DateOrder // as the user chose it
-	given        sheet.Given
+	given        sheet.Overrides
 	review       bool
 	zone         *time.Location
 	now          time.Time

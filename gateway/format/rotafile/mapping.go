@@ -88,7 +88,7 @@ func (imp *importer) mapStaff(e entry) (staff []*desk.Staff, warning string, err
 func (imp *importer) guessStaff(e entry, err error) sheet.Guess {
 	switch {
 	case err != nil && checkLabel(e.title) != nil:
-		return sheet.Sure(noShift)
+		return sheet.SureGuess(noShift)
 	case err != nil:
 		return sheet.Guess{}
 	}
@@ -99,15 +99,15 @@ func (imp *importer) guessStaff(e entry, err error) sheet.Guess {
 
 	switch {
 	case !hasUnknownWords(t.gaps):
-		return sheet.Sure(asNamed)
+		return sheet.SureGuess(asNamed)
 	case isWhereabouts(e.title), endsWithWhereabouts(e.title):
-		return sheet.Assume(asNamed)
+		return sheet.AssumedGuess(asNamed)
 	case identified:
-		return sheet.Sure(asNamed)
+		return sheet.SureGuess(asNamed)
 	case labelled, namesDuty(e.title):
-		return sheet.Likely(asNamed)
+		return sheet.LikelyGuess(asNamed)
 	}
-	return sheet.Assume(asNamed)
+	return sheet.AssumedGuess(asNamed)
 }
 
 func hasUnknownWords(gaps []string) bool { return strings.Trim(strings.Join(gaps, ""), "| ") != "" }
@@ -166,15 +166,15 @@ func (imp *importer) mapKinds(row sheet.Row, name string) (err error) {
 func (imp *importer) guessKind(field, heading, cell string, absent bool) sheet.Guess {
 	switch {
 	case absent && field == "notes" && !isLabel(cell):
-		return sheet.Assume(isShift)
+		return sheet.AssumedGuess(isShift)
 	case absent:
-		return sheet.Sure(noShift)
+		return sheet.SureGuess(noShift)
 	case field == "absent", field == "show as", !hasUnknownWords(imp.staff.parseTitle(cell, "").gaps):
-		return sheet.Sure(isShift)
+		return sheet.SureGuess(isShift)
 	case isWhereabouts(cell), field == "status" && !namesDuty(cell):
-		return sheet.Assume(isShift)
+		return sheet.AssumedGuess(isShift)
 	}
-	return sheet.Likely(isShift)
+	return sheet.LikelyGuess(isShift)
 }
 
 func assumedShift(heading, value string) string {

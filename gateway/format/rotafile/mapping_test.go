@@ -24,8 +24,8 @@ func TestUnknownValuesNeedMappingInReview(t *testing.T) {
 		{vevent("SUMMARY:Ana (Retreat)", "DTSTART:20261218T090000", "DURATION:PT1H"), "Title", "Ana (Retreat)", "ana"},
 	} {
 		for _, option := range []string{"", tc.option} {
-			given := sheet.Given{sheet.ValueKey(tc.heading, tc.value): option}
-			got := formatResult(Import([]byte(tc.file), reference("UTC"), sampleStaff(), thursday, ImportOptions{Given: given, Review: true}))
+			overrides := sheet.Overrides{sheet.ValueKey(tc.heading, tc.value): option}
+			got := formatResult(Import([]byte(tc.file), reference("UTC"), sampleStaff(), thursday, ImportOptions{Overrides: overrides, Review: true}))
 			if strings.HasPrefix(got, "ana:") != (option != "") {
 				t.Errorf("%s as %q: got %swant a shift only if it is mapped", tc.value, option, got)
 			}
@@ -34,7 +34,7 @@ func TestUnknownValuesNeedMappingInReview(t *testing.T) {
 }
 
 func TestLongTextIsNotADate(t *testing.T) {
-	_, err := rota.ParseMoment("2026-12-24"+strings.Repeat(" word", 100), rota.Unsure, time.UTC)
+	_, err := rota.ParseTimestamp("2026-12-24"+strings.Repeat(" word", 100), rota.UnknownOrder, time.UTC)
 	if err == nil || len(err.Error()) > 100 {
 		t.Errorf("got %v, want a short error", err)
 	}

@@ -142,20 +142,20 @@ func (imp *importer) askAboutLaterShifts(d desk.Department, o ImportOptions, las
 		cause += "; if they are kept, chats do not ring " + formatDates(last+1, resumes-1)
 	}
 
-	return imp.out.Ask(imp.given, sheet.Doubt{ID: "later-shifts", Cause: cause, Options: []sheet.Option{
+	return imp.out.Ask(imp.given, sheet.OpenQuestion{ID: "later-shifts", Cause: cause, Options: []sheet.Option{
 		{ID: keepLater, Label: "Keep the later shifts"},
 		{ID: deleteLater, Label: "Delete the later shifts"},
 	}})
 }
 
 // askAboutGap asks before it leaves many open days between the earlier shifts and those of the file.
-func (imp *importer) askAboutGap(d desk.Department, special []rota.Special, earlier []desk.Shift) {
+func (imp *importer) askAboutGap(d desk.Department, special []rota.SpecialHours, earlier []desk.Shift) {
 	_, end := rota.Span(earlier)
 	if !isLongGap(d, special, end+1, imp.first-1) {
 		return
 	}
 
-	imp.out.Ask(imp.given, sheet.Doubt{
+	imp.out.Ask(imp.given, sheet.OpenQuestion{
 		ID: "gap",
 		Cause: fmt.Sprintf("more than %d open days lie between the old shifts and the new, so chats would not ring %s",
 			maxGapDays, formatDates(end+1, imp.first-1)),
@@ -164,7 +164,7 @@ func (imp *importer) askAboutGap(d desk.Department, special []rota.Special, earl
 }
 
 // isLongGap reports whether more than maxGapDays days from first to last inclusive are open.
-func isLongGap(d desk.Department, special []rota.Special, first, last desk.Day) bool {
+func isLongGap(d desk.Department, special []rota.SpecialHours, first, last desk.Day) bool {
 	open := 0
 	for day := first; day <= last && open <= maxGapDays; day++ {
 		if !rota.ClosedOn(d, special, day) {

@@ -117,7 +117,7 @@ func TestImportChangesOnlyItsOwnDays(t *testing.T) {
 		last := first + draw("file's length")
 		file := "zoe,mon-sun," + rota.FormatISODate(first) + "," + rota.FormatISODate(last)
 		answer := rapid.SampledFrom([]string{keepLater, deleteLater}).Draw(t, "answer")
-		o := ImportOptions{Current: stored, Given: sheet.Given{sheet.AnswerKey("later-shifts"): answer}}
+		o := ImportOptions{Current: stored, Overrides: sheet.Overrides{sheet.AnswerKey("later-shifts"): answer}}
 		o.Current = importOver(t, o, thursday, file).Rota()
 
 		for day := today; day < today+120; day++ {

@@ -23,10 +23,10 @@ import (
 // list of dates.
 const canonicalColumns = "who, days, from, to, place, first, last, except"
 
-// Names returns the recognised column headings for each field, including those of LibStaffer,
+// Headings returns the recognised column headings for each field, including those of LibStaffer,
 // Deputy, When2Work, Teams Shifts and calendar exports, and translations.
-func Names() sheet.Names {
-	return sheet.Names{
+func Headings() sheet.Headings {
+	return sheet.Headings{
 		"who": "who employee employeename staff staffname staffmember person name fullname member " +
 			"teammember librarian assignedto mitarbeiter mitarbeiterin mitglied wer quien " +
 			"empleado empleada personal miembro qui employe membre agent agentname nom | subject title " +
@@ -69,11 +69,11 @@ func Names() sheet.Names {
 
 // importTable imports a table with one shift per row, or a grid.
 func (imp *importer) importTable(data []byte) error {
-	t, err := sheet.Read(bytes.NewReader(data), sheet.Kind{
-		Bytes: MaxFile,
-		Large: "export fewer weeks",
-		Given: imp.given,
-		Names: Names(),
+	t, err := sheet.Read(bytes.NewReader(data), sheet.TableKind{
+		Bytes:     MaxFile,
+		Large:     "export fewer weeks",
+		Overrides: imp.given,
+		Names:     Headings(),
 
 		Prefixes:   strings.Fields("scheduled shift event employee staff"),
 		Unprefixed: []string{"who"},
@@ -150,7 +150,7 @@ func (imp *importer) importTable(data []byte) error {
 		return fmt.Errorf("the column «%s» is missing; the columns are: %s", field, canonicalColumns)
 	}
 
-	if imp.order == rota.Unsure {
+	if imp.order == rota.UnknownOrder {
 		imp.order, err = dates.Order()
 		if ambiguous, ok := errors.AsType[*rota.AmbiguousDates](err); ok && isUSFormat(t, rows) {
 			imp.order = rota.MonthFirst
@@ -167,7 +167,7 @@ func (imp *importer) importTable(data []byte) error {
 
 // importRows imports a table's rows, and warns where the shifts differ from what its author sees.
 func (imp *importer) importRows(t *sheet.Table, rows []sheet.Row) {
-	var imported []sheet.Place
+	var imported []sheet.RowPosition
 	var lines []int
 	for _, row := range rows {
 		before := len(imp.out.Shifts)
@@ -177,7 +177,7 @@ func (imp *importer) importRows(t *sheet.Table, rows []sheet.Row) {
 			imp.out.Skip(row.Line, "%s", row.Locate(err))
 		}
 		if len(imp.out.Shifts) > before {
-			imported = append(imported, row.Place)
+			imported = append(imported, row.Position)
 			lines = append(lines, row.Line)
 		}
 	}
@@ -251,7 +251,7 @@ func (imp *importer) readTime(row sheet.Row, field string) (date, clock string) 
 		return "", row.Cell(field)
 	}
 
-	if at, err := rota.ParseMoment(date+" "+clock, imp.order, imp.zone); err == nil && strings.ContainsAny(clock, "zt+-") {
+	if at, err := rota.ParseTimestamp(date+" "+clock, imp.order, imp.zone); err == nil && strings.ContainsAny(clock, "zt+-") {
 		at = at.In(imp.zone)
 		return at.Format(time.DateOnly), at.Format("3:04pm")
 	}

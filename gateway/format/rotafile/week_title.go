@@ -125,7 +125,7 @@ func titleDays(date string, order rota.DateOrder, today desk.Day) (days []desk.D
 	const halfYear = 183
 
 	orders := []rota.DateOrder{order}
-	if order == rota.Unsure {
+	if order == rota.UnknownOrder {
 		orders = []rota.DateOrder{rota.DayFirst, rota.MonthFirst}
 	}
 

@@ -46,7 +46,7 @@ func (imp *importer) checkWeekly(t *sheet.Table, lines []int) {
 		return
 	}
 
-	doubt := sheet.Doubt{
+	doubt := sheet.OpenQuestion{
 		ID:      "weekly",
 		Cause:   "the shifts would repeat every week, although " + strings.Join(causes, ", and "),
 		Options: []sheet.Option{{ID: everyWeek, Label: "Repeat all shifts every week"}},

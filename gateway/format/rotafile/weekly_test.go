@@ -41,7 +41,7 @@ func TestWeekTitles(t *testing.T) {
 	} {
 		for title := range strings.SplitSeq(titles, "|") {
 			got := "none"
-			if start, ok := parseWeekTitle(title, rota.Unsure, desk.DayOf(thursday)); ok && start == 0 {
+			if start, ok := parseWeekTitle(title, rota.UnknownOrder, desk.DayOf(thursday)); ok && start == 0 {
 				got = "unknown"
 			} else if ok {
 				got = rota.FormatISODate(start)
@@ -72,7 +72,7 @@ func FuzzWeekTitle(f *testing.F) {
 	f.Add("Week ending 17 Jan")
 	f.Add("11.-15.01.2027")
 	f.Fuzz(func(t *testing.T, title string) {
-		if start, ok := parseWeekTitle(title, rota.Unsure, desk.DayOf(thursday)); ok && rota.DateOf(start).Year() > 2200 {
+		if start, ok := parseWeekTitle(title, rota.UnknownOrder, desk.DayOf(thursday)); ok && rota.DateOf(start).Year() > 2200 {
 			t.Errorf("%q: got day %d", title, start)
 		}
 	})
@@ -116,7 +116,7 @@ func TestAnswersAboutWeeklyRepetition(t *testing.T) {
 		"no":  "ana: thu 2026-12-17 9:00-12:00\nana: fri 2026-12-18 9:00-12:00\n1 over\n",
 		"yes": "ana: wed-fri 9:00-12:00\n",
 	} {
-		in, err := Import([]byte(file), reference("UTC"), sampleStaff(), thursday, ImportOptions{Given: sheet.Given{sheet.AnswerKey("weekly"): answer}})
+		in, err := Import([]byte(file), reference("UTC"), sampleStaff(), thursday, ImportOptions{Overrides: sheet.Overrides{sheet.AnswerKey("weekly"): answer}})
 		if got := formatResult(in, err); got != want || in.CheckDoubts() != nil {
 			t.Errorf("%s: got %s and %v, want %s", answer, got, in.CheckDoubts(), want)
 		}

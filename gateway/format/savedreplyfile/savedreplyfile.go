@@ -24,9 +24,9 @@ import (
 // MaxFile is the maximum file size in bytes.
 const MaxFile = 4 << 20
 
-// Names returns the recognised column headings for each field.
-func Names() sheet.Names {
-	return sheet.Names{
+// Headings returns the recognised column headings for each field.
+func Headings() sheet.Headings {
+	return sheet.Headings{
 		"name": "name title shortcut shortname keyword label titel nombre nom titre 名称 标题 | shortcode " +
 			"macroname templatename subject titulo atajo raccourci intitule kurzel bezeichnung",
 		"text": "text reply response answer body message content macro antwort respuesta reponse " +
@@ -46,14 +46,14 @@ const ownerHeading = "For"
 
 // Read parses a table with a name and a text in each row. It converts names to slugs and HTML to
 // plain text. On error, the returned Table still describes any columns found.
-func Read(r io.Reader, given sheet.Given) (*Table, error) {
-	rows, err := sheet.Read(r, sheet.Kind{
-		Bytes:    MaxFile,
-		Large:    "split it",
-		Lines:    200,
-		Given:    given,
-		Names:    Names(),
-		Prefixes: strings.Fields("canned saved quick response reply message macro template snippet"),
+func Read(r io.Reader, overrides sheet.Overrides) (*Table, error) {
+	rows, err := sheet.Read(r, sheet.TableKind{
+		Bytes:     MaxFile,
+		Large:     "split it",
+		Lines:     200,
+		Overrides: overrides,
+		Names:     Headings(),
+		Prefixes:  strings.Fields("canned saved quick response reply message macro template snippet"),
 	})
 	if err != nil {
 		return &Table{}, err
@@ -70,7 +70,7 @@ func Read(r io.Reader, given sheet.Given) (*Table, error) {
 
 	rows.NoteDiscarded(&t.Report)
 
-	var imported []sheet.Place
+	var imported []sheet.RowPosition
 	texts := map[string]string{}
 	for row, ok := rows.Next(); ok; row, ok = rows.Next() {
 		if err := t.GiveUp(); err != nil {
@@ -99,7 +99,7 @@ func Read(r io.Reader, given sheet.Given) (*Table, error) {
 
 		texts[savedReply.Name] = savedReply.Text
 		t.Replies = append(t.Replies, savedReply)
-		imported = append(imported, row.Place)
+		imported = append(imported, row.Position)
 	}
 
 	rows.NoteHidden(&t.Report, imported)

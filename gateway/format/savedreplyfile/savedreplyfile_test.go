@@ -32,7 +32,7 @@ func TestRead(t *testing.T) {
 		"too many":                     {many, "there are more than 500 replies in the file, which is the limit; remove some"},
 		"a heading alone":              {"name,text\n", "the file has no replies to import"},
 	} {
-		if got := formatResult(Read(strings.NewReader(tc.file), sheet.Given{})); got != tc.want {
+		if got := formatResult(Read(strings.NewReader(tc.file), sheet.Overrides{})); got != tc.want {
 			t.Errorf("%s: got\n%s\nwant\n%s", name, got, tc.want)
 		}
 	}
@@ -77,7 +77,7 @@ func TestChineseReplies(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got, err := Read(strings.NewReader(file), sheet.Given{sheet.EncodingKey: "gbk"}); err != nil || got.Replies[0].Text != text {
+		if got, err := Read(strings.NewReader(file), sheet.Overrides{sheet.EncodingKey: "gbk"}); err != nil || got.Replies[0].Text != text {
 			t.Errorf("got %+v, %v, want the text %q", got, err, text)
 		}
 	}

@@ -24,7 +24,7 @@ type sheetChoice struct {
 }
 
 // note adds a remark to r if the user may have expected a different sheet.
-func (c sheetChoice) note(r *Report, k Kind) {
+func (c sheetChoice) note(r *Report, k TableKind) {
 	var unread []string
 	for _, name := range slices.Concat(c.Alike, c.Other) {
 		label := fmt.Sprintf("«%.31s»", name) // Excel's limit
@@ -52,7 +52,7 @@ func (c sheetChoice) note(r *Report, k Kind) {
 
 // listUnread sets Hidden, Alike and Other. A cover sheet is left out, unless the user has mapped columns: the
 // mapping says nothing about other sheets, whose headings may be other dates.
-func (c *sheetChoice) listUnread(sheets []sheetScore, known int, k Kind) {
+func (c *sheetChoice) listUnread(sheets []sheetScore, known int, k TableKind) {
 	for _, h := range sheets {
 		if h.hidden {
 			c.Hidden = append(c.Hidden, h.name)
@@ -62,14 +62,14 @@ func (c *sheetChoice) listUnread(sheets []sheetScore, known int, k Kind) {
 		case h.name == c.Sheet, !h.hasData:
 		case h.known == known && known > 0:
 			c.Alike = append(c.Alike, h.name)
-		case h.known > 1, k.Given.mapsColumns():
+		case h.known > 1, k.Overrides.mapsColumns():
 			c.Other = append(c.Other, h.name)
 		}
 	}
 }
 
 // mapsColumns reports whether the user has made a choice for any column.
-func (g Given) mapsColumns() bool {
+func (g Overrides) mapsColumns() bool {
 	for key := range g {
 		if !IsValueKey(key) {
 			return true
@@ -78,7 +78,7 @@ func (g Given) mapsColumns() bool {
 	return false
 }
 
-// sheetScore rates how well a sheet matches a Kind.
+// sheetScore rates how well a sheet matches a TableKind.
 type sheetScore struct {
 	name    string
 	known   int  // number of recognised fields
@@ -98,7 +98,7 @@ func (h sheetScore) less(other sheetScore) bool {
 
 // chooseSheet picks the non-empty sheet with the most recognised headings. A tie goes to a visible
 // sheet, and then to the earliest.
-func chooseSheet(book *excelize.File, k Kind) (c sheetChoice, err error) {
+func chooseSheet(book *excelize.File, k TableKind) (c sheetChoice, err error) {
 	var best sheetScore
 	var all []sheetScore
 	var firstErr error
@@ -131,7 +131,7 @@ func isHiddenSheet(book *excelize.File, name string) bool {
 }
 
 // scoreSheet rates a sheet by its first rows. found is false if the sheet is empty.
-func scoreSheet(book *excelize.File, name string, k Kind) (h sheetScore, found bool, err error) {
+func scoreSheet(book *excelize.File, name string, k TableKind) (h sheetScore, found bool, err error) {
 	rows, err := book.Rows(name)
 	if err != nil {
 		return h, false, err

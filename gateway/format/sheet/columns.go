@@ -29,7 +29,7 @@ const (
 // headingIndex is Names indexed by heading.
 type headingIndex map[string]match
 
-func (n Names) index() headingIndex {
+func (n Headings) index() headingIndex {
 	index := headingIndex{}
 	for field, all := range n {
 		for rank, group := range strings.Split(all, "|") {
@@ -68,7 +68,7 @@ func (x headingIndex) lookup(heading string) match {
 
 // lookup matches a heading, if necessary without the kind's prefixes or the suffix of a Salesforce
 // custom field.
-func (k Kind) lookup(index headingIndex, heading string) match {
+func (k TableKind) lookup(index headingIndex, heading string) match {
 	heading = strings.TrimSuffix(heading, "__c")
 	if m := index.lookup(heading); m.field != "" || len(heading) > maxLabel {
 		return m
@@ -98,7 +98,7 @@ func dropDigit(r rune) rune {
 }
 
 // mapColumns returns the column indexes of each field, by priority.
-func (k Kind) mapColumns(heads []string) map[string][]int {
+func (k TableKind) mapColumns(heads []string) map[string][]int {
 	index := k.Names.index()
 	columns := map[string][]int{}
 	ranks := make([]int, len(heads))
@@ -110,7 +110,7 @@ func (k Kind) mapColumns(heads []string) map[string][]int {
 
 		// The web form submits every column, so confirmed columns must keep their relative order.
 		m := k.lookup(index, heading)
-		if field, ok := k.Given[Key(heading)]; ok {
+		if field, ok := k.Overrides[Key(heading)]; ok {
 			if field != m.field {
 				m = match{field, -1}
 			}
@@ -163,7 +163,7 @@ func (t *Table) Peek() iter.Seq[Row] {
 func (t *Table) Detect(fieldOf func(heading, cell string) string) {
 	unmapped := make([]string, len(t.Heads))
 	for i, heading := range t.Heads {
-		if _, given := t.kind.Given[Key(heading)]; !given && t.fieldAt(i) == "" && len(heading) <= maxLabel {
+		if _, given := t.kind.Overrides[Key(heading)]; !given && t.fieldAt(i) == "" && len(heading) <= maxLabel {
 			unmapped[i] = Key(heading)
 		}
 	}

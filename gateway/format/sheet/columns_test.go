@@ -10,17 +10,17 @@ import (
 func TestColumnPriority(t *testing.T) {
 	for _, tc := range []struct {
 		row   string
-		given Given
+		given Overrides
 		want  string
 	}{
 		{"c,b,a", nil, "a"},
 		{"c,b,NULL", nil, "b"},
 		{"c,n/a,#N/A", nil, "c"},
 		{"c,b,Null", nil, "Null"},
-		{"c,b,a", Given{"upn": "email"}, "c"},
-		{"c,b,a", Given{"upn": "email", "work": "email", "mail": "email"}, "a"}, // as the web form submits it
+		{"c,b,a", Overrides{"upn": "email"}, "c"},
+		{"c,b,a", Overrides{"upn": "email", "work": "email", "mail": "email"}, "a"}, // as the web form submits it
 	} {
-		kind := Kind{Bytes: 100, Names: Names{"email": "mail | work | upn"}, Given: tc.given}
+		kind := TableKind{Bytes: 100, Names: Headings{"email": "mail | work | upn"}, Overrides: tc.given}
 		table, err := Read(strings.NewReader("UPN,Work,Mail\n"+tc.row), kind)
 		if err != nil {
 			t.Fatal(err)

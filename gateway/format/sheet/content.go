@@ -29,7 +29,7 @@ func (t *Table) sample() (rows []Row) {
 	size := 0
 	for row := range t.Peek() {
 		rows = append(rows, row)
-		size += row.Place.Len()
+		size += row.Position.Len()
 		if len(rows) == sampleRows || size > sampleBytes {
 			break
 		}
@@ -44,7 +44,7 @@ func (t *Table) isOpen(column int) bool {
 		return false
 	}
 
-	_, given := t.kind.Given[Key(heading)]
+	_, given := t.kind.Overrides[Key(heading)]
 	return !given && t.fieldAt(column) == ""
 }
 

@@ -69,7 +69,7 @@ func TestEncodingQuestion(t *testing.T) {
 
 func TestMixedFileWithNamedEncodingWarns(t *testing.T) {
 	k := kind()
-	k.Given = Given{EncodingKey: "windows-1252"}
+	k.Overrides = Overrides{EncodingKey: "windows-1252"}
 	for file, want := range map[string]int{"name\nZo\xeb\n": 0, "name\nJosé\nZo\xeb\n": 1} {
 		table, err := Read(strings.NewReader(file), k)
 		if err != nil {

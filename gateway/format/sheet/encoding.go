@@ -13,11 +13,11 @@ import (
 	"golang.org/x/text/encoding/ianaindex"
 )
 
-// EncodingKey is the key in Given for the name of the file's encoding.
+// EncodingKey is the key in Overrides for the name of the file's encoding.
 var EncodingKey = ValueKey("Encoding of the file", "")
 
 // Encoding returns the encoding that the user named, or "".
-func (g Given) Encoding() string { return g[EncodingKey] }
+func (g Overrides) Encoding() string { return g[EncodingKey] }
 
 const defaultEncoding = "windows-1252"
 

@@ -9,7 +9,7 @@ import (
 )
 
 // glossary translates the words of French, German and Spanish headings.
-var glossary = Names{
+var glossary = Headings{
 	"account":   "compte cuenta konto kontos",
 	"address":   "adresse direccion",
 	"agent":     "agente agenten technicien tecnico mitarbeiters bearbeiters",

@@ -39,8 +39,8 @@ type grid struct {
 }
 
 // mapsGrid reports whether the user has mapped a heading of a grid.
-func (k Kind) mapsGrid() bool {
-	for _, field := range k.Given {
+func (k TableKind) mapsGrid() bool {
+	for _, field := range k.Overrides {
 		if slices.Contains(gridFields, field) {
 			return true
 		}
@@ -137,7 +137,7 @@ func (t *Table) unpivoted() iter.Seq[Row] {
 			}
 
 			for _, column := range filled {
-				row.Place.gridColumn = column + 1
+				row.Position.gridColumn = column + 1
 				if !yield(row) {
 					return
 				}
@@ -168,7 +168,7 @@ func (r Row) label() string {
 
 // gridText returns the value of a field that the grid supplies.
 func (r Row) gridText(field string) (heading, text string) {
-	column := r.Place.gridColumn - 1
+	column := r.Position.gridColumn - 1
 	if field == r.table.grid.headingField {
 		return gridHeadings, r.table.grid.headings[column]
 	}
@@ -177,7 +177,7 @@ func (r Row) gridText(field string) (heading, text string) {
 
 // Locate adds the column to an error about a row that stands for a cell of a grid.
 func (r Row) Locate(err error) error {
-	column := r.Place.gridColumn - 1
+	column := r.Position.gridColumn - 1
 	if column < 0 {
 		return err
 	}

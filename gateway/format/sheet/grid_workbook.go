@@ -29,7 +29,7 @@ type span struct {
 }
 
 // readDetails records what k needs from the chosen sheet beyond the text of its cells.
-func (c *sheetChoice) readDetails(book *excelize.File, k Kind) (err error) {
+func (c *sheetChoice) readDetails(book *excelize.File, k TableKind) (err error) {
 	c.layout, err = readLayout(book, c.Sheet, k)
 	if !k.mapsGrid() {
 		return nil // excelize may read a list whose layout this package cannot find
@@ -180,7 +180,7 @@ func (t *Table) fillMerged(r *Report) error {
 
 // IsCopy reports whether the row stands for a part of a merged cell other than its first.
 func (r Row) IsCopy() bool {
-	return r.Place.gridColumn > 0 && r.table.grid.copies[cellAt(r.Line, r.Place.gridColumn-1)]
+	return r.Position.gridColumn > 0 && r.table.grid.copies[cellAt(r.Line, r.Position.gridColumn-1)]
 }
 
 // rewrite edits the remaining rows of a workbook, apart from blank ones. It keeps their line numbers.

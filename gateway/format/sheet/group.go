@@ -39,7 +39,7 @@ func (t *Table) DetectGroups(check GroupCheck) {
 		words := slices.ContainsFunc(unknown, isWord)
 		byHeading := suggestsAccess(heading) && (!check.HasStatus || (words && !check.Lenient))
 		byValue := check.Telltale != nil && slices.ContainsFunc(values, check.Telltale)
-		chosen := slices.ContainsFunc(values, func(v string) bool { return t.kind.Given[ValueKey(heading, v)] != "" })
+		chosen := slices.ContainsFunc(values, func(v string) bool { return t.kind.Overrides[ValueKey(heading, v)] != "" })
 
 		switch {
 		case check.Harmless.HasWord(heading) && !byHeading:

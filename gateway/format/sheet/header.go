@@ -25,7 +25,7 @@ var numericDate = regexp.MustCompile(`^\d{1,4}[-/.]\d{1,2}[-/.]\d{1,4}`)
 
 // findHeader tries each separator and leading row, and returns a Table positioned after the one with
 // the most recognised headings or, if there are none, the most cells.
-func findHeader(start csvReader, separators []byte, k Kind) (*Table, error) {
+func findHeader(start csvReader, separators []byte, k TableKind) (*Table, error) {
 	var all []headerCandidate
 	for _, separator := range separators {
 		start.separator = separator
@@ -58,7 +58,7 @@ func findHeader(start csvReader, separators []byte, k Kind) (*Table, error) {
 }
 
 // leadingRows returns the rows that are searched for the header.
-func leadingRows(rows csvReader, k Kind) (all []headerCandidate) {
+func leadingRows(rows csvReader, k TableKind) (all []headerCandidate) {
 	for range maxHeaderRow {
 		cells, wellFormed, ok := rows.readRow()
 		if !ok {
@@ -90,7 +90,7 @@ func leadingRows(rows csvReader, k Kind) (all []headerCandidate) {
 
 // headerCandidates returns the leading rows, except for data below home-made headings, in which a
 // value such as "Phone" would pass for a heading.
-func headerCandidates(rows csvReader, k Kind) (all []headerCandidate) {
+func headerCandidates(rows csvReader, k TableKind) (all []headerCandidate) {
 	above := 0 // the most cells in an earlier row that could be the header
 	leading := leadingRows(rows, k)
 	for i, c := range leading {

@@ -19,7 +19,7 @@ func TestIndentedTitleOrEmptyCorner(t *testing.T) {
 		",Mon,Tue\nDesk 1 (9-1),Ana,Ben":     "Mon",
 		",9-10,10-11\nMonday,Ana,Ben":        "9-10",
 	} {
-		table, err := Read(strings.NewReader(file), Kind{Bytes: 1 << 10, Names: Names{"date": "date", "place": "desk"}})
+		table, err := Read(strings.NewReader(file), TableKind{Bytes: 1 << 10, Names: Headings{"date": "date", "place": "desk"}})
 		if err != nil {
 			t.Fatal(err)
 		}

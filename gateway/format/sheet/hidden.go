@@ -38,7 +38,7 @@ const (
 
 // hiddenDoubt returns HiddenDoubt or StruckDoubt without a cause. Importing comes first, because only
 // a preview that includes the cells shows whether they would be imported.
-func (t *Table) hiddenDoubt(id string) Doubt {
+func (t *Table) hiddenDoubt(id string) OpenQuestion {
 	skipLabel := "Leave them out"
 	switch {
 	case id == StruckDoubt && t.grid != nil:
@@ -47,7 +47,7 @@ func (t *Table) hiddenDoubt(id string) Doubt {
 		skipLabel = "Leave out the whole rows"
 	}
 
-	d := Doubt{ID: id, Options: []Option{{importOption, "Import them too"}}}
+	d := OpenQuestion{ID: id, Options: []Option{{importOption, "Import them too"}}}
 	if !t.kind.KeepHidden {
 		d.Options = append(d.Options, Option{skipOption, skipLabel})
 	}
@@ -84,7 +84,7 @@ func (t *Table) hiddenCauses(row Row) (causes []hiddenCause) {
 		}
 	}
 
-	if column := row.Place.gridColumn - 1; column >= 0 {
+	if column := row.Position.gridColumn - 1; column >= 0 {
 		if l.HiddenColumns.has(column) {
 			cause := fmt.Sprintf("column %s («%.40s») is hidden", columnLetters(column), t.Heads[column])
 			causes = append(causes, hiddenCause{HiddenDoubt, cause})
@@ -107,21 +107,21 @@ func (t *Table) leavesOut(row Row) bool {
 		return false
 	}
 
-	t.leftOut = append(t.leftOut, row.Place)
+	t.leftOut = append(t.leftOut, row.Position)
 	return true
 }
 
 // LeftOut returns the hidden and struck-out rows that Next and Rows have excluded.
-func (t *Table) LeftOut() []Place { return t.leftOut }
+func (t *Table) LeftOut() []RowPosition { return t.leftOut }
 
 func (t *Table) skips(c hiddenCause) bool {
-	return t.kind.Given.Answer(t.hiddenDoubt(c.doubt)) == skipOption
+	return t.kind.Overrides.Answer(t.hiddenDoubt(c.doubt)) == skipOption
 }
 
 // NoteHidden asks about the hidden and struck-out cells among those that were imported, and repeats
 // the answered doubts for those that were left out. imported holds the Place of each imported row from
 // Next or Rows.
-func (t *Table) NoteHidden(r *Report, imported []Place) {
+func (t *Table) NoteHidden(r *Report, imported []RowPosition) {
 	if !t.HasHiddenCells() {
 		return
 	}
@@ -154,6 +154,6 @@ func (t *Table) NoteHidden(r *Report, imported []Place) {
 		if t.kind.KeepHidden {
 			d.Cause += "; until every node is upgraded, delete such rows to leave them out"
 		}
-		r.Ask(t.kind.Given, d)
+		r.Ask(t.kind.Overrides, d)
 	}
 }

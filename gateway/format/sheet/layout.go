@@ -18,7 +18,7 @@ import (
 
 // layout is what a sheet shows beyond the text of its cells.
 type layout struct {
-	Merged map[cellID]span `json:"Merged,omitempty"` // only those among the headings, unless the Kind fills merged cells
+	Merged map[cellID]span `json:"Merged,omitempty"` // only those among the headings, unless the TableKind fills merged cells
 
 	HiddenLines   intervals       `json:"HiddenLines,omitempty"`
 	HiddenColumns intervals       `json:"HiddenColumns,omitempty"`
@@ -29,10 +29,10 @@ func newLayout() layout {
 	return layout{Merged: map[cellID]span{}, Struck: map[cellID]bool{}}
 }
 
-func (k Kind) fillsMerged() bool { return k.FillMerged && k.mapsGrid() }
+func (k TableKind) fillsMerged() bool { return k.FillMerged && k.mapsGrid() }
 
 // addMerged records a merged cell, if k has a use for it.
-func (l *layout) addMerged(line, column int, s span, k Kind) {
+func (l *layout) addMerged(line, column int, s span, k TableKind) {
 	if column < maxColumns && (line <= maxHeaderRow || k.fillsMerged()) {
 		l.Merged[cellAt(line, column)] = s
 	}
@@ -40,7 +40,7 @@ func (l *layout) addMerged(line, column int, s span, k Kind) {
 
 // readLayout streams a sheet's XML. excelize has these facts too, but only after loading the whole
 // sheet, which can exceed the sandbox's memory if distant cells are formatted.
-func readLayout(book *excelize.File, name string, k Kind) (layout, error) {
+func readLayout(book *excelize.File, name string, k TableKind) (layout, error) {
 	data, err := sheetXML(book, name)
 	if err != nil {
 		return layout{}, err
@@ -100,7 +100,7 @@ func mayHideCells(book *excelize.File, data []byte) bool {
 type layoutScanner struct {
 	layout
 	book *excelize.File
-	kind Kind
+	kind TableKind
 
 	element      string // the element that was just opened
 	line, column int    // the current cell, both from 1

@@ -41,14 +41,14 @@ type Guess struct {
 	assumed      bool
 }
 
-// Sure preselects an option.
-func Sure(option string) Guess { return Guess{option: option, sure: true} }
+// SureGuess preselects an option.
+func SureGuess(option string) Guess { return Guess{option: option, sure: true} }
 
-// Likely preselects an option in unattended imports, and only suggests it in a review.
-func Likely(option string) Guess { return Guess{option: option, likely: true} }
+// LikelyGuess preselects an option in unattended imports, and only suggests it in a review.
+func LikelyGuess(option string) Guess { return Guess{option: option, likely: true} }
 
-// Assume is Likely for a value that the importer doesn't know, so the value still needs a choice.
-func Assume(option string) Guess { return Guess{option: option, likely: true, assumed: true} }
+// AssumedGuess is LikelyGuess for a value that the importer doesn't know, so the value still needs a choice.
+func AssumedGuess(option string) Guess { return Guess{option: option, likely: true, assumed: true} }
 
 // Suggest offers an option, but leaves the value unmapped.
 func Suggest(option string) Guess { return Guess{option: option} }
@@ -65,12 +65,12 @@ type ValueColumn struct {
 type Value struct {
 	Text       string
 	Count      int
-	Choice     string   // ID of the option that applies
-	Chosen     bool     // the user made the choice
-	Preset     string   // ID of the preselected option, if any
-	Assumed    bool     // Preset comes from Assume
-	Suggestion string   // ID of a suggested option, if any
-	Rows       []Remark `json:"-"` // line and label of the first MaxListedRows rows
+	Choice     string    // ID of the option that applies
+	Chosen     bool      // the user made the choice
+	Preset     string    // ID of the preselected option, if any
+	Assumed    bool      // Preset comes from AssumedGuess
+	Suggestion string    // ID of a suggested option, if any
+	Rows       []Warning `json:"-"` // line and label of the first MaxListedRows rows
 }
 
 // Mapped reports whether the value has a chosen or preselected meaning.
@@ -91,7 +91,7 @@ const (
 	maxValueText    = 120  // bytes
 )
 
-// ValueKey returns the key in Given for a value of a column. It is a hash, so that stored choices
+// ValueKey returns the key in Overrides for a value of a column. It is a hash, so that stored choices
 // are short and hold nothing from the file.
 func ValueKey(heading, text string) string {
 	return fmt.Sprintf("value-%.8x", sha256.Sum256([]byte(Key(heading)+"="+textutil.Fold(valueText(text)))))
@@ -102,16 +102,16 @@ var valueKey = regexp.MustCompile(`^value-[0-9a-f]{16}$`)
 // IsValueKey reports whether key has the form that ValueKey returns.
 func IsValueKey(key string) bool { return valueKey.MatchString(key) }
 
-// GivenFrom converts stored choices, which are named by a heading or a ValueKey.
-func GivenFrom(choices []desk.FieldValue) Given {
-	given := Given{}
+// OverridesFrom converts stored choices, which are named by a heading or a ValueKey.
+func OverridesFrom(choices []desk.FieldValue) Overrides {
+	overrides := Overrides{}
 	for _, c := range choices {
 		if !IsValueKey(c.Name) {
 			c.Name = Key(c.Name)
 		}
-		given[c.Name] = c.Value
+		overrides[c.Name] = c.Value
 	}
-	return given
+	return overrides
 }
 
 // valueText shortens a long value, keeping it distinct from others with the same beginning.
@@ -126,9 +126,9 @@ func valueText(text string) string {
 // the safe outcome. It lists them in Report.Values.
 type Mapper struct {
 	report  *Report
-	given   Given
+	given   Overrides
 	review  bool
-	row     Remark
+	row     Warning
 	columns map[[2]string]*mappedColumn // by heading and target
 	listed  int
 }
@@ -140,13 +140,13 @@ type mappedColumn struct {
 }
 
 // NewMapper returns a Mapper. review means that the user sees the mapping before importing.
-func NewMapper(report *Report, given Given, review bool) *Mapper {
-	return &Mapper{report: report, given: given, review: review, columns: map[[2]string]*mappedColumn{}}
+func NewMapper(report *Report, overrides Overrides, review bool) *Mapper {
+	return &Mapper{report: report, given: overrides, review: review, columns: map[[2]string]*mappedColumn{}}
 }
 
 // StartRow names the row to which the following calls of Map belong.
 func (m *Mapper) StartRow(line int, label string) {
-	m.row = Remark{Line: line, Text: strings.Clone(desk.CutBytes(label, 200))}
+	m.row = Warning{Line: line, Text: strings.Clone(desk.CutBytes(label, 200))}
 }
 
 // Map counts a value and returns its meaning. It calls guess only for values that are not listed yet.

@@ -12,10 +12,10 @@ func TestMapperLimits(t *testing.T) {
 	target := Target{Options: []Option{{ID: "no"}, {ID: "yes"}}}
 	long := strings.Repeat("é", maxValueText)
 	var report Report
-	m := NewMapper(&report, Given{ValueKey("A", long+"200"): "yes"}, true)
+	m := NewMapper(&report, Overrides{ValueKey("A", long+"200"): "yes"}, true)
 
 	for i := range 201 {
-		v := m.Map(target, "A", fmt.Sprint(long, i), func() Guess { return Likely("yes") })
+		v := m.Map(target, "A", fmt.Sprint(long, i), func() Guess { return LikelyGuess("yes") })
 		if (v.Choice == "yes") != (i == 200) {
 			t.Errorf("value %d: got %q, want yes only for the chosen one", i, v.Choice)
 		}

@@ -20,8 +20,8 @@ import (
 //
 // A column whose heading is garbled is yielded both mapped and ignored, unless it holds one of the
 // required fields. Each variant is yielded once.
-func (t *Table) Misreadings(rows []Place, required ...string) iter.Seq2[*Table, []Place] {
-	return func(yield func(*Table, []Place) bool) {
+func (t *Table) Misreadings(rows []RowPosition, required ...string) iter.Seq2[*Table, []RowPosition] {
+	return func(yield func(*Table, []RowPosition) bool) {
 		texts := make([]string, len(rows))
 		for i, row := range rows {
 			texts[i] = row.text
@@ -44,7 +44,7 @@ func (t *Table) Misreadings(rows []Place, required ...string) iter.Seq2[*Table, 
 		}
 		isNew(texts[:len(rows)], nil)
 
-		for garbled := range misread(texts, t.kind.Given.Encoding()) {
+		for garbled := range misread(texts, t.kind.Overrides.Encoding()) {
 			places := slices.Clone(rows)
 			for i := range places {
 				places[i].text = garbled[i]

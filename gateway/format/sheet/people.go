@@ -55,7 +55,7 @@ func (p *People) Guess(name string) Guess {
 	last, first := SplitName(name)
 	for _, form := range []string{name, first + last} {
 		if all := p.exact[Key(form)]; len(all) == 1 {
-			return Sure(all[0])
+			return SureGuess(all[0])
 		}
 	}
 

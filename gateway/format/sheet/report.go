@@ -14,14 +14,14 @@ import (
 type Report struct {
 	Encoding string // such as "UTF-8" or "Excel"
 	Columns  []Column
-	Unread   []string // unrecognised headings
-	Remarks  []Remark // warnings about skipped or reinterpreted rows
-	More     int      // number of remarks dropped beyond maxRemarks
-	Skipped  int      // number of skipped rows
+	Unread   []string  // unrecognised headings
+	Remarks  []Warning // warnings about skipped or reinterpreted rows
+	More     int       // number of remarks dropped beyond maxRemarks
+	Skipped  int       // number of skipped rows
 
 	Values    []*ValueColumn // see Mapper
 	Undecided []ColumnQuestion
-	Doubts    []Doubt           // see Ask
+	Doubts    []OpenQuestion    // see Ask
 	Examples  map[string]string `json:"-"` // a few values, by heading
 
 	// EncodingQuestion is set if the file was read in the encoding that the user named.
@@ -37,8 +37,8 @@ type Report struct {
 // Column maps a heading to the field that it holds, or to "" if it is unrecognised.
 type Column struct{ Heading, Holds string }
 
-// Remark is a warning about a row or about the whole file.
-type Remark struct {
+// Warning is a warning about a row or about the whole file.
+type Warning struct {
 	Line int // first line of the row, from 1; 0 for the whole file
 	Text string
 }
@@ -56,7 +56,7 @@ func (r *Report) Note(line int, format string, args ...any) {
 		r.More++
 		return
 	}
-	r.Remarks = append(r.Remarks, Remark{Line: line, Text: desk.CutBytes(fmt.Sprintf(format, args...), maxRemarkSize)})
+	r.Remarks = append(r.Remarks, Warning{Line: line, Text: desk.CutBytes(fmt.Sprintf(format, args...), maxRemarkSize)})
 }
 
 // Skip counts a row as skipped and records the reason.

@@ -103,7 +103,7 @@ func (t *Table) DefaultField(heading string) string {
 // Clone returns a copy whose columns can be remapped independently. A Place is valid in both.
 func (t *Table) Clone() *Table {
 	clone := *t
-	clone.kind.Given = maps.Clone(t.kind.Given)
+	clone.kind.Overrides = maps.Clone(t.kind.Overrides)
 	clone.columns = map[string][]int{}
 	for field, columns := range t.columns {
 		clone.columns[field] = slices.Clone(columns)
@@ -115,8 +115,8 @@ func (t *Table) Clone() *Table {
 func (t *Table) WithDefaults(matches func(Column) bool) *Table {
 	clone := t.Clone()
 	for i, heading := range t.Heads {
-		if _, given := t.kind.Given[Key(heading)]; given && matches(Column{heading, t.fieldAt(i)}) {
-			delete(clone.kind.Given, Key(heading))
+		if _, given := t.kind.Overrides[Key(heading)]; given && matches(Column{heading, t.fieldAt(i)}) {
+			delete(clone.kind.Overrides, Key(heading))
 			clone.Remap(SampledColumn{index: i}, t.DefaultField(heading))
 		}
 	}

@@ -41,7 +41,7 @@ var childSem = make(chan struct{}, 1)
 const queueTimeout = time.Minute
 
 // readWorkbook runs convert, in a child process if UseSandbox was called.
-func readWorkbook(out io.Writer, data []byte, k Kind) error {
+func readWorkbook(out io.Writer, data []byte, k TableKind) error {
 	program := childProgram.Load()
 	if program == nil {
 		return convert(out, out, data, k)
@@ -73,7 +73,7 @@ func readWorkbook(out io.Writer, data []byte, k Kind) error {
 	return err
 }
 
-// Serve runs in the child process. Its input is a line with the Kind as JSON, then the workbook.
+// Serve runs in the child process. Its input is a line with the TableKind as JSON, then the workbook.
 // After the binary is upgraded, a parent from an older release may send only the workbook; it then
 // gets only the CSV.
 func Serve(in io.Reader, out io.Writer) error {
@@ -82,7 +82,7 @@ func Serve(in io.Reader, out io.Writer) error {
 		return fmt.Errorf("read the workbook: %w", err)
 	}
 
-	var k Kind
+	var k TableKind
 	if bytes.HasPrefix(data, []byte(zipMagic)) {
 		return convert(io.Discard, out, data, k)
 	}

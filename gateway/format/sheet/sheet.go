@@ -19,13 +19,13 @@ import (
 	"refdesk/cluster/lib/textutil"
 )
 
-// Names maps each field to its accepted headings, normalized with Key and separated by spaces.
+// Headings maps each field to its accepted headings, normalized with Key and separated by spaces.
 // Each "|" starts a group of fallbacks, which have lower priority regardless of column order.
-type Names map[string]string
+type Headings map[string]string
 
-// Kind describes the columns and limits of one type of table.
-type Kind struct {
-	Names Names
+// TableKind describes the columns and limits of one type of table.
+type TableKind struct {
+	Names Headings
 	Bytes int64  // maximum file size
 	Large string // advice for the "file too large" error, such as "split it"
 	Lines int    // maximum lines per row, so that a stray quote cannot swallow the file; 0 means 20
@@ -33,8 +33,8 @@ type Kind struct {
 	// "Chat start time". They don't apply to the fields in Unprefixed.
 	Prefixes   []string
 	Unprefixed []string
-	// Given holds the user's overrides of Names.
-	Given Given
+	// Overrides holds the user's overrides of Names.
+	Overrides Overrides `json:"Given"`
 
 	Sheets     string // advice on importing several sheets, if separate files won't do
 	FillMerged bool   // in a grid, a merged cell stands for each cell that it covers
@@ -44,9 +44,9 @@ type Kind struct {
 	NamesStaff func(cell string) bool `json:"-"`
 }
 
-// Given maps headings, normalized with Key, to fields. The field "" ignores a column. It also
+// Overrides maps headings, normalized with Key, to fields. The field "" ignores a column. It also
 // maps values, by their ValueKey, to options.
-type Given map[string]string
+type Overrides map[string]string
 
 // Table iterates over the rows below the header row.
 type Table struct {
@@ -54,11 +54,11 @@ type Table struct {
 	columns map[string][]int // field → column indexes, by priority
 	rows    csvReader
 	top     csvReader // positioned at the start of the file
-	kind    Kind
+	kind    TableKind
 	grid    *grid // nil unless Unpivot was called
 
 	questions []ColumnQuestion
-	leftOut   []Place // see leavesOut
+	leftOut   []RowPosition // see leavesOut
 
 	encoding  Decoding
 	converted string      // see Converted
@@ -70,7 +70,7 @@ const maxHeaderRow = 20
 
 // Read loads a file and locates its header. It picks the separator and the row, among the first 20,
 // that yield the most recognised columns.
-func Read(r io.Reader, k Kind) (*Table, error) {
+func Read(r io.Reader, k TableKind) (*Table, error) {
 	data, err := k.ReadAll(r)
 	if err != nil {
 		return nil, err
@@ -82,7 +82,7 @@ func Read(r io.Reader, k Kind) (*Table, error) {
 	if err == nil && text != "" {
 		separators = separators[:1]
 	} else if err == nil {
-		text, encoding, err = decode(data, k.Given.Encoding())
+		text, encoding, err = decode(data, k.Overrides.Encoding())
 	}
 
 	converted := ""
@@ -122,7 +122,7 @@ func Read(r io.Reader, k Kind) (*Table, error) {
 }
 
 // ReadAll reads r, and fails if it is larger than k.Bytes.
-func (k Kind) ReadAll(r io.Reader) ([]byte, error) {
+func (k TableKind) ReadAll(r io.Reader) ([]byte, error) {
 	data, err := readUpTo(r, k.Bytes+1)
 	if err == nil {
 		err = k.CheckSize(int64(len(data)))
@@ -131,7 +131,7 @@ func (k Kind) ReadAll(r io.Reader) ([]byte, error) {
 }
 
 // CheckSize fails if size is more than k.Bytes.
-func (k Kind) CheckSize(size int64) error {
+func (k TableKind) CheckSize(size int64) error {
 	if size > k.Bytes {
 		return fmt.Errorf("the file is larger than %s; %s", formatSize(k.Bytes), k.Large)
 	}
@@ -219,10 +219,10 @@ func (t *Table) Report() Report {
 	return r
 }
 
-// Given parses column overrides of the form "Heading=field", or "Heading=" to ignore a column. An
+// Overrides parses column overrides of the form "Heading=field", or "Heading=" to ignore a column. An
 // unknown field is an error.
-func (n Names) Given(words []string) (Given, error) {
-	given := Given{}
+func (n Headings) Overrides(words []string) (Overrides, error) {
+	overrides := Overrides{}
 	for _, w := range words {
 		i := strings.LastIndexByte(w, '=')
 		if i < 0 || Key(w[:i]) == "" {
@@ -233,19 +233,19 @@ func (n Names) Given(words []string) (Given, error) {
 		if _, ok := n[field]; !ok && field != "" {
 			return nil, fmt.Errorf("unknown field %q; the fields are %s", field, strings.Join(slices.Sorted(maps.Keys(n)), ", "))
 		}
-		given[Key(w[:i])] = field
+		overrides[Key(w[:i])] = field
 	}
 
-	return given, nil
+	return overrides, nil
 }
 
 // Row is one row of a table.
 type Row struct {
-	Line  int  // first line in the file, from 1
-	Whole bool // false if its quotes are unbalanced; it then has no cells
-	Place Place
-	cells []string
-	table *Table
+	Line     int  // first line in the file, from 1
+	Whole    bool // false if its quotes are unbalanced; it then has no cells
+	Position RowPosition
+	cells    []string
+	table    *Table
 
 	tooLong bool
 }
@@ -259,8 +259,8 @@ func (r Row) Defect() string {
 	return unbalanced
 }
 
-// Place locates a row for Table.At. It shares the table's memory.
-type Place struct {
+// RowPosition locates a row for Table.At. It shares the table's memory.
+type RowPosition struct {
 	text string
 	line int
 
@@ -268,12 +268,12 @@ type Place struct {
 }
 
 // At parses the row at p again.
-func (t *Table) At(p Place) Row {
+func (t *Table) At(p RowPosition) Row {
 	rows := t.rows
 	rows.text = p.text
 	rows.next = p.line
 	cells, wellFormed, _ := rows.readRow()
-	return Row{Line: p.line, Whole: wellFormed, Place: p, cells: cells, table: t}
+	return Row{Line: p.line, Whole: wellFormed, Position: p, cells: cells, table: t}
 }
 
 // Next returns the next row to import. It skips blank rows, totals, and the hidden and struck-out rows
@@ -297,11 +297,11 @@ func (t *Table) next() (r Row, ok bool) {
 
 		if !wellFormed || (!isBlankRow(cells) && (!isTotalRow(cells) || t.namesStaff(cells))) {
 			return Row{
-				Line:  t.rows.line,
-				Whole: wellFormed,
-				cells: cells,
-				table: t,
-				Place: Place{text: text[:len(text)-len(t.rows.text)], line: t.rows.line},
+				Line:     t.rows.line,
+				Whole:    wellFormed,
+				cells:    cells,
+				table:    t,
+				Position: RowPosition{text: text[:len(text)-len(t.rows.text)], line: t.rows.line},
 
 				tooLong: t.rows.tooLong,
 			}, true
@@ -314,10 +314,10 @@ func (t *Table) next() (r Row, ok bool) {
 const maxCell = 2 << 20
 
 // Len returns the size of the row in bytes.
-func (p Place) Len() int { return len(p.text) }
+func (p RowPosition) Len() int { return len(p.text) }
 
 // Line returns the first line of the row in the file, from 1.
-func (p Place) Line() int { return p.line }
+func (p RowPosition) Line() int { return p.line }
 
 // Text returns the first non-empty cell among the columns of field, keeping line breaks. Null
 // markers such as NULL and #N/A count as empty.
@@ -336,7 +336,7 @@ func (r Row) Texts(field string) iter.Seq2[string, string] {
 		if r.table == nil {
 			return
 		}
-		if r.Place.gridColumn > 0 && r.table.grid.supplies(field) {
+		if r.Position.gridColumn > 0 && r.table.grid.supplies(field) {
 			yield(r.gridText(field))
 			return
 		}

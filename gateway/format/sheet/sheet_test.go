@@ -19,11 +19,11 @@ import (
 	"refdesk/cluster/lib/textutil"
 )
 
-func kind() Kind {
-	return Kind{
+func kind() TableKind {
+	return TableKind{
 		Bytes: 1 << 20,
 		Large: "split it",
-		Names: Names{"name": "name surname", "note": "note remark", "card": "card barcode"},
+		Names: Headings{"name": "name surname", "note": "note remark", "card": "card barcode"},
 	}
 }
 
@@ -129,7 +129,7 @@ func TestReadAcceptsFormatVariants(t *testing.T) {
 			{charmap.Macintosh, "macintosh"},
 		}).Draw(t, "encoding")
 		k := kind()
-		k.Given = Given{EncodingKey: saved.name}
+		k.Overrides = Overrides{EncodingKey: saved.name}
 
 		file, err := saved.NewEncoder().String(text)
 		if err != nil {
@@ -187,7 +187,7 @@ func TestALargeFileIsInMemoryOnce(t *testing.T) {
 	var before, after runtime.MemStats
 	runtime.GC()
 	runtime.ReadMemStats(&before)
-	table, err := Read(bytes.NewReader(file), Kind{Bytes: 2 * size, Names: kind().Names})
+	table, err := Read(bytes.NewReader(file), TableKind{Bytes: 2 * size, Names: kind().Names})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -221,7 +221,7 @@ func TestALargeFileIsInMemoryOnce(t *testing.T) {
 }
 
 func TestDefectNamesTheLineLimit(t *testing.T) {
-	table, err := Read(strings.NewReader("name,note\na,\"1\n\n\n\"x\n"), Kind{Names: Names{"name": "name"}, Bytes: 100, Lines: 3})
+	table, err := Read(strings.NewReader("name,note\na,\"1\n\n\n\"x\n"), TableKind{Names: Headings{"name": "name"}, Bytes: 100, Lines: 3})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -11,7 +11,7 @@ import (
 
 func readNames(t *testing.T, file string) sheet.Row {
 	t.Helper()
-	table, err := sheet.Read(strings.NewReader(file), sheet.Kind{Bytes: 1 << 20, Names: sheet.Names{"name": "name", "last": "surname"}})
+	table, err := sheet.Read(strings.NewReader(file), sheet.TableKind{Bytes: 1 << 20, Names: sheet.Headings{"name": "name", "last": "surname"}})
 	if err != nil {
 		t.Fatal(err)
 	}

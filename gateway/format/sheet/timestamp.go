@@ -40,7 +40,7 @@ func SplitTimestamp(row Row, field string) (date, clock string) {
 
 var utcHeading = regexp.MustCompile(`(?i)(?:utc|gmt)\)?$`)
 
-// Timestamp joins the results of SplitTimestamp, for ParseMoment.
+// Timestamp joins the results of SplitTimestamp, for ParseTimestamp.
 func Timestamp(row Row, field string) string {
 	date, clock := SplitTimestamp(row, field)
 	return strings.TrimSpace(date + " " + clock)

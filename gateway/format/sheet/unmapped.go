@@ -5,9 +5,9 @@ package sheet
 import "slices"
 
 // UnmappedColumns returns the headings of the columns that are ignored without the user's choice.
-func (r *Report) UnmappedColumns(given Given) (headings []string) {
+func (r *Report) UnmappedColumns(overrides Overrides) (headings []string) {
 	for _, heading := range r.Unread {
-		if _, chosen := given[Key(heading)]; !chosen && Key(heading) != "" {
+		if _, chosen := overrides[Key(heading)]; !chosen && Key(heading) != "" {
 			headings = append(headings, heading)
 		}
 	}
@@ -16,9 +16,9 @@ func (r *Report) UnmappedColumns(given Given) (headings []string) {
 
 // NeedsColumnReview reports whether to ask a person about the UnmappedColumns. That is unnecessary if
 // all their headings are known to be harmless.
-func (r *Report) NeedsColumnReview(given Given) bool {
+func (r *Report) NeedsColumnReview(overrides Overrides) bool {
 	unknown := func(heading string) bool { return !isDescriptive(heading) }
-	return len(r.Undecided) > 0 || slices.ContainsFunc(r.UnmappedColumns(given), unknown)
+	return len(r.Undecided) > 0 || slices.ContainsFunc(r.UnmappedColumns(overrides), unknown)
 }
 
 // MayHold returns the field that an ignored column may hold, or "".

@@ -16,7 +16,7 @@ import (
 
 // Limits that guard against zip bombs.
 const (
-	// minTextLimit replaces a lower Kind.Bytes as the limit on extracted text, because workbooks
+	// minTextLimit replaces a lower TableKind.Bytes as the limit on extracted text, because workbooks
 	// often have unneeded columns.
 	minTextLimit = 8 << 20
 	maxUnpacked  = 512 << 20 // total uncompressed size
@@ -29,7 +29,7 @@ const (
 
 // fromWorkbook converts an XLSX workbook to CSV with one line per row. It returns "" if data is not
 // a workbook. For a recognised but unsupported format, the error explains how to convert it.
-func fromWorkbook(data []byte, k Kind) (text string, choice sheetChoice, err error) {
+func fromWorkbook(data []byte, k TableKind) (text string, choice sheetChoice, err error) {
 	switch {
 	case bytes.HasPrefix(data, []byte(compoundMagic)):
 		return "", choice, errors.New("the workbook may have a password, or be in the old Excel format (.xls); save it as .xlsx or .csv, without a password")
@@ -95,7 +95,7 @@ var excelOptions = excelize.Options{
 
 // convert writes the sheetChoice to head as a line of JSON, and the chosen sheet to out as CSV. It
 // stops at the first write error.
-func convert(head, out io.Writer, data []byte, k Kind) error {
+func convert(head, out io.Writer, data []byte, k TableKind) error {
 	book, err := excelize.OpenReader(bytes.NewReader(data), excelOptions)
 	if err != nil {
 		return fmt.Errorf("the workbook can't be read; save it as .csv: %w", err)

@@ -92,7 +92,7 @@ func repeat(text string, n int) func(io.Writer) {
 // A small workbook can say that it holds any amount of text, cells, rows or parts. It is refused in
 // a sentence, and this process takes no more memory than for the longest table that there may be.
 func TestWorkbookZipBomb(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	enableSandbox(t)
 	long := strings.Repeat("x", 32_000)
 	for name, tc := range map[string]struct {

@@ -21,7 +21,7 @@ func isXML(text string) bool {
 // xmlBook parses the "XML Spreadsheet 2003" format, which some systems export with an .xls
 // extension.
 type xmlBook struct {
-	kind   Kind
+	kind   TableKind
 	choice sheetChoice
 	text   string // CSV of the best sheet so far
 	best   sheetScore
@@ -49,7 +49,7 @@ type xmlBook struct {
 }
 
 // fromXML is like fromWorkbook for an XML Spreadsheet 2003 file.
-func fromXML(text string, k Kind) (string, sheetChoice, error) {
+func fromXML(text string, k TableKind) (string, sheetChoice, error) {
 	if !strings.Contains(text[:min(len(text), 2000)], "urn:schemas-microsoft-com:office:spreadsheet") {
 		return "", sheetChoice{}, errors.New("this XML file is not a spreadsheet; export it as .xlsx or .csv")
 	}

@@ -19,7 +19,7 @@ const xmlWorkbook = `<?xml version="1.0" encoding="windows-1252"?>
 </Table></Worksheet><Worksheet ss:Name="Empty"><Table/></Worksheet></ss:Workbook>`
 
 func readLoans(file string) string {
-	t, err := Read(strings.NewReader(file), Kind{Bytes: 1 << 20, Names: Names{"name": "name", "when": "when | updated", "note": "note"}})
+	t, err := Read(strings.NewReader(file), TableKind{Bytes: 1 << 20, Names: Headings{"name": "name", "when": "when | updated", "note": "note"}})
 	if err != nil {
 		return err.Error()
 	}

@@ -68,7 +68,7 @@ func firmest(denials ...error) error {
 // markers maps the labels within names and addresses, such as "(left)".
 func (m mapper) markers(row sheet.Row, name string) error {
 	denies := func(label string) bool {
-		return m.Map(statuses, sheet.Labels, label, func() sheet.Guess { return sheet.Sure(noAccount) }).Choice == noAccount
+		return m.Map(statuses, sheet.Labels, label, func() sheet.Guess { return sheet.SureGuess(noAccount) }).Choice == noAccount
 	}
 
 	for _, text := range slices.Compact([]string{name, row.Cell("name")}) {
@@ -104,18 +104,18 @@ func (m mapper) guessStatus(field, heading, cell string) sheet.Guess {
 	yes, isFlag := sheet.Bool(cell)
 	switch {
 	case field == "label" && hasLeft(cell):
-		return sheet.Sure(noAccount)
+		return sheet.SureGuess(noAccount)
 	case field == sheet.GroupField && isFlag: // the heading may be negative
 		return sheet.Guess{}
 	case field == "status" && cell == "":
-		return sheet.Likely(active)
+		return sheet.LikelyGuess(active)
 	case field == "label" && cell != "" && !isDeniedLabel(cell) && !describesStaff(cell):
-		return sheet.Assume(active)
+		return sheet.AssumedGuess(active)
 	case allowsAccess(field, heading, cell):
-		return sheet.Sure(active)
+		return sheet.SureGuess(active)
 	case field == "blocked", field == "expires", field == "unit", isFlag && !yes, isDeniedLabel(cell),
 		sheet.Key(heading) == "useraccountcontrol":
-		return sheet.Sure(noAccount)
+		return sheet.SureGuess(noAccount)
 	}
 	return sheet.Guess{}
 }
@@ -155,7 +155,7 @@ func (m mapper) role(row sheet.Row, name string) (role desk.Role, err error) {
 
 	if decided == nil {
 		heading := cmp.Or(first, sheet.AllRows)
-		decided = m.Map(roles, heading, "", func() sheet.Guess { return sheet.Likely("operator") })
+		decided = m.Map(roles, heading, "", func() sheet.Guess { return sheet.LikelyGuess("operator") })
 		err = denial(decided, name, heading, "is not staff")
 	}
 	return roleByID[decided.Choice], err
@@ -167,11 +167,11 @@ func guessRole(cell string) sheet.Guess {
 	role, isStaff := highestRole(cell)
 	switch {
 	case isStaff && role == desk.RoleTrainee && sheet.Key(cell) != role.String(): // a student may be a patron
-		return sheet.Likely(role.String())
+		return sheet.LikelyGuess(role.String())
 	case isStaff:
-		return sheet.Sure(role.String())
+		return sheet.SureGuess(role.String())
 	case isNotStaff(cell):
-		return sheet.Sure(noAccount)
+		return sheet.SureGuess(noAccount)
 	}
 	return sheet.Guess{}
 }
@@ -222,7 +222,7 @@ func (m mapper) guessDepartment(name string) sheet.Guess {
 	key := sheet.Key(name)
 	for _, d := range m.departments {
 		if key == sheet.Key(d.Name) || key == sheet.Key(d.ID) {
-			return sheet.Sure(d.ID)
+			return sheet.SureGuess(d.ID)
 		}
 	}
 	return sheet.Guess{}
@@ -230,7 +230,7 @@ func (m mapper) guessDepartment(name string) sheet.Guess {
 
 // detectGroups finds further columns that may decide on access.
 func detectGroups(rows *sheet.Table, o Options) {
-	trial := mapper{Mapper: sheet.NewMapper(&sheet.Report{}, o.Given, false), trial: true}
+	trial := mapper{Mapper: sheet.NewMapper(&sheet.Report{}, o.Overrides, false), trial: true}
 	rows.DetectGroups(sheet.GroupCheck{
 		Review:    o.Review,
 		HasStatus: rows.Has("blocked", "active", "status"),

@@ -21,17 +21,17 @@ func TestValueMapping(t *testing.T) {
 		options    Options
 	}{
 		{jobs, "rex operator", Options{}},
-		{jobs, "tia lead, rex operator", Options{Given: sheet.Given{head: "lead"}}},
-		{jobs, "rex operator", Options{Given: sheet.Given{head: "admin"}}},
+		{jobs, "tia lead, rex operator", Options{Overrides: sheet.Overrides{head: "lead"}}},
+		{jobs, "rex operator", Options{Overrides: sheet.Overrides{head: "admin"}}},
 		{"Name,Notes\nTia,\nRex,contract ended", "tia operator", Options{}},
 		{"Name,HR\nTia,current\nRex,moved on", "tia operator, rex operator", Options{Staff: existing}},
 		{"Name,Cohort\nIda,Red\nTia,Red\nRex,Blue", "tia operator, rex operator", Options{Staff: existing}},
 		{"Name,Reach\nIda,ida@l.example\nTia,tia.m@l.example", "tia.m operator", Options{Staff: existing}},
 		{"Name,Notes\nIda,contract ended\nTia,\nRex,contract ended", "tia operator", Options{Staff: existing}},
 		{"Name,Role,Cohort\nIda,Agent,Red\nTia,Agent,Red\nRex,Agent,Blue", "", Options{Staff: existing, Review: true}},
-		{"Name,Reach\nIda,x9@l.example", "", Options{Staff: existing, Given: sheet.Given{"reach": "email"}}},
-		{"Name,Role,Type\nTia,Agent,Paid\nRex,Agent,Friend", "tia operator", Options{Given: sheet.Given{sheet.ValueKey("Type", "Friend"): noAccount}}},
-		{"Name,userType\nTia,Member", "tia viewer", Options{Given: sheet.Given{sheet.ValueKey("userType", "Member"): "viewer"}}},
+		{"Name,Reach\nIda,x9@l.example", "", Options{Staff: existing, Overrides: sheet.Overrides{"reach": "email"}}},
+		{"Name,Role,Type\nTia,Agent,Paid\nRex,Agent,Friend", "tia operator", Options{Overrides: sheet.Overrides{sheet.ValueKey("Type", "Friend"): noAccount}}},
+		{"Name,userType\nTia,Member", "tia viewer", Options{Overrides: sheet.Overrides{sheet.ValueKey("userType", "Member"): "viewer"}}},
 		{"Name\nTia", "", Options{Review: true}},
 	} {
 		table, err := Read(strings.NewReader(tc.file), tc.options)
@@ -46,8 +46,8 @@ func TestValueMapping(t *testing.T) {
 }
 
 func TestChoiceOverridesOnlyDepartment(t *testing.T) {
-	given := sheet.Given{sheet.ValueKey("Team", "Bindery"): noDepartment}
-	got, err := Read(strings.NewReader("Name,Team\nTia,Loans\nRex,Bindery"), Options{Given: given, Departments: []desk.DepartmentView{{ID: "reference", Default: true}}})
+	overrides := sheet.Overrides{sheet.ValueKey("Team", "Bindery"): noDepartment}
+	got, err := Read(strings.NewReader("Name,Team\nTia,Loans\nRex,Bindery"), Options{Overrides: overrides, Departments: []desk.DepartmentView{{ID: "reference", Default: true}}})
 	if err != nil || len(got.People[0].Departments) != 1 || len(got.People[1].Departments) != 0 {
 		t.Errorf("got %+v, %v, want only Tia in the department", got.People, err)
 	}

@@ -31,9 +31,9 @@ const (
 	maxEmailLength = 254
 )
 
-// Names returns the recognised column headings for each field.
-func Names() sheet.Names {
-	return sheet.Names{
+// Headings returns the recognised column headings for each field.
+func Headings() sheet.Headings {
+	return sheet.Headings{
 		"name": "fullname displayname staffname agentname realname mitarbeiter nombrecompleto " +
 			"nomcomplet anzeigename nomdaffichage nombreparamostrar | name nom | cn commonname " +
 			"employeename",
@@ -81,7 +81,7 @@ type Table struct {
 
 // Options configures Read.
 type Options struct {
-	Given       sheet.Given
+	Overrides   sheet.Overrides
 	Review      bool // the user sees the mapping before importing
 	Departments []desk.DepartmentView
 	Staff       []*desk.Staff // existing accounts
@@ -90,11 +90,11 @@ type Options struct {
 // Read parses a table of staff. Rows that match an existing username or email address are only
 // counted. On error, the returned Table still describes any columns found.
 func Read(r io.Reader, o Options) (*Table, error) {
-	rows, err := sheet.Read(r, sheet.Kind{
-		Bytes: MaxFile,
-		Large: "remove unneeded columns",
-		Given: o.Given,
-		Names: Names(),
+	rows, err := sheet.Read(r, sheet.TableKind{
+		Bytes:     MaxFile,
+		Large:     "remove unneeded columns",
+		Overrides: o.Overrides,
+		Names:     Headings(),
 
 		Prefixes:   strings.Fields("user profile agent staff employee"),
 		Unprefixed: []string{"role", "departments"}, // "Employee type" is not a role
@@ -121,7 +121,7 @@ func Read(r io.Reader, o Options) (*Table, error) {
 	delete(existing, "")
 
 	// An earlier import may have ignored a column that is now recognised by its content, or mapped.
-	if !rows.DetectEmail() && !slices.Contains(slices.Collect(maps.Values(o.Given)), "email") {
+	if !rows.DetectEmail() && !slices.Contains(slices.Collect(maps.Values(o.Overrides)), "email") {
 		clear(withoutEmail)
 	}
 	identity := func(p desk.Staff) string {
@@ -148,8 +148,8 @@ func Read(r io.Reader, o Options) (*Table, error) {
 		return t, err
 	}
 
-	var imported []sheet.Place
-	m.Mapper = sheet.NewMapper(&t.Report, o.Given, o.Review)
+	var imported []sheet.RowPosition
+	m.Mapper = sheet.NewMapper(&t.Report, o.Overrides, o.Review)
 	for row, ok := rows.Next(); ok; row, ok = rows.Next() {
 		if err := t.GiveUp(); err != nil {
 			return t, err
@@ -190,7 +190,7 @@ func Read(r io.Reader, o Options) (*Table, error) {
 			}
 
 			t.People = append(t.People, p)
-			imported = append(imported, row.Place)
+			imported = append(imported, row.Position)
 			if cell := row.Text("departments"); cell != "" && len(p.Departments) == 0 {
 				t.Note(row.Line, "%s was not added to a department: «%.60s» does not exist", p.Name, textutil.Clean(cell))
 			} else if !warnedOfDefault && m.joinsUnnamedDepartment(row) {

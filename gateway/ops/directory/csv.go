@@ -35,11 +35,11 @@ const (
 	identifierTypeColumn = "identifier type"
 )
 
-// Names returns the recognised columns of a patron file. The headings cover exports from Alma,
+// Headings returns the recognised columns of a patron file. The headings cover exports from Alma,
 // Evergreen, FOLIO, Koha, Sierra, Symphony, Heritage, Google Contacts and Microsoft 365, in several
 // languages.
-func Names() sheet.Names {
-	return sheet.Names{
+func Headings() sheet.Headings {
+	return sheet.Headings{
 		lastColumn: "lastname surname familyname last lname sn nachname familienname zuname apellido " +
 			"apellidos nom nomdefamille cognome achternaam userlastname personallastname namelast " +
 			"legallastname",
@@ -93,13 +93,13 @@ type Table struct {
 // Read parses a patron file with package sheet. It needs a name or last name column, and at least
 // one of email, phone, library card and ID. Invalid rows are skipped and reported. On error, the
 // Table still describes any columns that were detected.
-func Read(r io.Reader, given sheet.Given) (*Table, error) {
-	t, err := sheet.Read(r, sheet.Kind{
-		Bytes:    MaxFile,
-		Large:    "remove unneeded columns",
-		Given:    given,
-		Names:    Names(),
-		Prefixes: strings.Fields("patron borrower reader member student user primary"),
+func Read(r io.Reader, overrides sheet.Overrides) (*Table, error) {
+	t, err := sheet.Read(r, sheet.TableKind{
+		Bytes:     MaxFile,
+		Large:     "remove unneeded columns",
+		Overrides: overrides,
+		Names:     Headings(),
+		Prefixes:  strings.Fields("patron borrower reader member student user primary"),
 	})
 	if err != nil {
 		return &Table{}, err
@@ -120,7 +120,7 @@ func Read(r io.Reader, given sheet.Given) (*Table, error) {
 
 	t.NoteDiscarded(&out.Report, preferredColumn)
 
-	var imported []sheet.Place
+	var imported []sheet.RowPosition
 	for row, ok := t.Next(); ok; row, ok = t.Next() {
 		if out.Skipped == desk.MaxPatrons {
 			return out, out.Nothing(fmt.Sprintf("%d rows can't be read", out.Skipped))
@@ -134,7 +134,7 @@ func Read(r io.Reader, given sheet.Given) (*Table, error) {
 		}
 
 		if out.addRow(row) && t.HasHiddenCells() { // saves memory for a large file
-			imported = append(imported, row.Place)
+			imported = append(imported, row.Position)
 		}
 	}
 	t.NoteHidden(&out.Report, imported)

@@ -81,7 +81,7 @@ func TestRead(t *testing.T) {
 			if d := cmp.Diff(tc.want, got.People); d != "" {
 				t.Errorf("patrons (-want +got):\n%s", d)
 			}
-			got.Remarks = slices.DeleteFunc(got.Remarks, func(r sheet.Remark) bool {
+			got.Remarks = slices.DeleteFunc(got.Remarks, func(r sheet.Warning) bool {
 				return (tc.rule == "Evergreen" || tc.rule == "FOLIO") && strings.Contains(r.Text, "keeps only one") // they have several IDs
 			})
 			if d := cmp.Diff(tc.unread, got.Unread); d != "" || len(got.Remarks) > 0 {
@@ -108,7 +108,7 @@ func TestEncodings(t *testing.T) {
 				t.Fatal(err)
 			}
 
-			got, err := Read(strings.NewReader(data), sheet.Given{sheet.EncodingKey: name}) // ignored unless needed
+			got, err := Read(strings.NewReader(data), sheet.Overrides{sheet.EncodingKey: name}) // ignored unless needed
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -146,7 +146,7 @@ func TestRemarks(t *testing.T) {
 		t.Errorf("names (-want +got):\n%s", d)
 	}
 
-	want := []sheet.Remark{
+	want := []sheet.Warning{
 		{Line: 3, Text: "there is no name; skipped"},
 		{Line: 4, Text: "its quotation marks don't match; skipped"},
 		{Line: 5, Text: "«ask» is not a valid email address and was ignored"},

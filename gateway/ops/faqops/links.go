@@ -17,7 +17,7 @@ import (
 // It considers only those that shown accepts, and returns nil if they belong to different libraries.
 func FindByOldName(faqs []*desk.FAQ, name string, shown func(*desk.FAQ) bool) (found *desk.FAQ) {
 	for _, q := range faqs {
-		if !faqfile.HadName(q, name) || !shown(q) {
+		if !faqfile.HadOldName(q, name) || !shown(q) {
 			continue
 		}
 		if found != nil && found.Library != q.Library {

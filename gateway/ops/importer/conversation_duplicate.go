@@ -133,7 +133,7 @@ func (x repeats) isNew(n int) bool { return x.of[n] == notRepeated }
 func (x repeats) mayPreview(n int) bool { return x.of[n] != repeatErased && x.of[n] != repeatExported }
 
 // askAboutChanged adds a doubt if the file has changed conversations, since their changes are not imported.
-func (x repeats) askAboutChanged(report *sheet.Report, given sheet.Given, f *conversationfile.File) {
+func (x repeats) askAboutChanged(report *sheet.Report, overrides sheet.Overrides, f *conversationfile.File) {
 	first := slices.IndexFunc(x.of, func(why repeat) bool { return differences[why] != "" })
 	if first < 0 {
 		return
@@ -153,7 +153,7 @@ func (x repeats) askAboutChanged(report *sheet.Report, given sheet.Given, f *con
 		cause = fmt.Sprintf("%d %s, such as the one on line %d, were %s", n, f.Kind, line, difference)
 	}
 
-	report.Ask(given, sheet.Doubt{
+	report.Ask(overrides, sheet.OpenQuestion{
 		ID:      "changed",
 		Cause:   cause,
 		Options: []sheet.Option{{ID: "skip", Label: "Leave out these rows, and keep what the desk has"}},

@@ -27,7 +27,7 @@ func (d *reimportDesk) assertAsks(kind desk.ImportKind, file, doubt string) *Pla
 	if open := p.OpenDoubts(); len(open) != 1 || open[0].ID != doubt {
 		d.t.Fatalf("%.200q: got doubts %v, want %s", file, open, doubt)
 	}
-	if err := p.Apply(context.Background(), d.Desk, nil); !errors.Is(err, sheet.ErrOpenDoubts) {
+	if err := p.Apply(context.Background(), d.Importer, nil); !errors.Is(err, sheet.ErrOpenQuestions) {
 		d.t.Fatalf("%.200q: got %v, want a refusal", file, err)
 	}
 	return p
@@ -171,7 +171,7 @@ func TestOlderNodeMustNotImportChangedRows(t *testing.T) {
 	d.importFile(desk.ImportedChats, start+"Maps?\n")
 
 	i := desk.Import{Kind: desk.ImportedChats, At: d.store.Now(), Departments: []desk.FieldValue{{Value: "north"}}}
-	if _, err := d.Read(t.Context(), i.Kind, &File{Import: i, Body: strings.NewReader(start + "Keys?\n")}); !errors.Is(err, errOlderNode) {
+	if _, err := d.Plan(t.Context(), i.Kind, &File{Import: i, Body: strings.NewReader(start + "Keys?\n")}); !errors.Is(err, errOlderNode) {
 		t.Errorf("got %v, want %v", err, errOlderNode)
 	}
 }

@@ -17,7 +17,7 @@ import (
 
 // storeAsUTF8 replaces an import's file with its text in UTF-8, if it is in a legacy encoding. The
 // Worker may run on a node of release 0.15.0, which would guess the encoding.
-func (d *Desk) storeAsUTF8(ctx context.Context, i *desk.Import, f *conversationfile.File) error {
+func (d *Importer) storeAsUTF8(ctx context.Context, i *desk.Import, f *conversationfile.File) error {
 	if f.Converted() == "" {
 		return nil
 	}
@@ -32,7 +32,7 @@ func (d *Desk) storeAsUTF8(ctx context.Context, i *desk.Import, f *conversationf
 // checkWorkerCanRead returns a *FileError if the file would grow too large in storeAsUTF8, or if the
 // Worker of an earlier release would restore an erased row.
 func checkWorkerCanRead(r desk.Reader, f *conversationfile.File, erased erasedRows) error {
-	limit := sheet.Kind{Bytes: conversationfile.MaxFile, Large: "export shorter periods and import them separately"}
+	limit := sheet.TableKind{Bytes: conversationfile.MaxFile, Large: "export shorter periods and import them separately"}
 	if err := limit.CheckSize(int64(len(f.Converted()))); err != nil {
 		return &FileError{fmt.Errorf("in UTF-8, %w", err)}
 	}

@@ -28,7 +28,7 @@ func (d *reimportDesk) planEncoded(file, encoding string) (*Plan, *File, error) 
 		Columns:     []desk.FieldValue{{Name: sheet.EncodingKey, Value: encoding}},
 		Departments: []desk.FieldValue{{Value: "north"}},
 	}}
-	p, err := d.Read(context.Background(), f.Kind, f)
+	p, err := d.Plan(context.Background(), f.Kind, f)
 	return p, f, err
 }
 
@@ -36,7 +36,7 @@ func TestWorkerGetsUTF8(t *testing.T) {
 	d := newReimportDesk(t, 16)
 	p, f, err := d.planEncoded("Date,Name,Question\r2026-09-01 10:00,Zo\x91,Fees?\r", "macintosh")
 	d.check(err)
-	d.check(p.Apply(t.Context(), d.Desk, nil))
+	d.check(p.Apply(t.Context(), d.Importer, nil))
 
 	i, err := desk.Read(t.Context(), d.store, d.Actor, func(r desk.Reader) (*desk.Import, error) { return r.Import(f.ID) })
 	d.check(err)
@@ -77,7 +77,7 @@ func TestErasedRowStaysOutInAnotherEncoding(t *testing.T) {
 
 			p, _, err := d.planEncoded(tc.file, tc.encoding)
 			d.check(err)
-			d.check(p.Apply(t.Context(), d.Desk, nil))
+			d.check(p.Apply(t.Context(), d.Importer, nil))
 			d.check(NewWorker(d.store, d.Files, "n0", slog.New(slog.DiscardHandler)).processPending(t.Context()))
 
 			if got := d.lastImport(); p.Conversations.Erased != 1 || got.Done != 1 || got.Left != 1 {

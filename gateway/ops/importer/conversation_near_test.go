@@ -116,7 +116,7 @@ func TestOlderNodeMustNotImportRowsWithoutSeconds(t *testing.T) {
 
 		i := desk.Import{Kind: desk.ImportedChats, At: d.store.Now(), Departments: []desk.FieldValue{{Value: "north"}}}
 		body := strings.NewReader(zoneHeading + "7,2026-09-01 10:00,ida@a.test,An atlas?\n")
-		if _, err := d.Read(t.Context(), i.Kind, &File{Import: i, Body: body}); !errors.Is(err, errOlderNode) {
+		if _, err := d.Plan(t.Context(), i.Kind, &File{Import: i, Body: body}); !errors.Is(err, errOlderNode) {
 			t.Errorf("erased %t: got %v, want %v", erased, err, errOlderNode)
 		}
 	}

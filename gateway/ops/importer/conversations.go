@@ -41,7 +41,7 @@ type RetentionImpact struct {
 }
 
 // planConversations plans the import of a file with chats or tickets.
-func planConversations(ctx context.Context, d *Desk, f *File) (*Plan, error) {
+func planConversations(ctx context.Context, d *Importer, f *File) (*Plan, error) {
 	t, err := d.readTranscript(ctx, &f.Import, f.Body, f.Review)
 	if t == nil {
 		return &Plan{}, err
@@ -169,7 +169,7 @@ func wasOrWere(n int) string {
 
 // Keep saves an import's file reference and settings. They expire after a day unless the import is
 // started.
-func (d *Desk) Keep(ctx context.Context, i *desk.Import) error {
+func (d *Importer) Keep(ctx context.Context, i *desk.Import) error {
 	_, err := d.Do(ctx, &desk.SetImport{
 		ID:          i.ID,
 		Kind:        i.Kind,
@@ -184,7 +184,7 @@ func (d *Desk) Keep(ctx context.Context, i *desk.Import) error {
 }
 
 // Begin saves an import of chats or tickets and queues it for the Worker.
-func (d *Desk) Begin(ctx context.Context, i *desk.Import) error {
+func (d *Importer) Begin(ctx context.Context, i *desk.Import) error {
 	err := d.Keep(ctx, i)
 	if err == nil {
 		_, err = d.Do(ctx, &desk.BeginImport{ID: i.ID})
@@ -292,12 +292,12 @@ func dateOrder(i *desk.Import) rota.DateOrder {
 	case i.MonthFirst:
 		return rota.MonthFirst
 	}
-	return rota.Unsure
+	return rota.UnknownOrder
 }
 
 // readTranscript parses a file of chats or tickets with the settings in i. On a *FileError it may
 // also return a partial result.
-func (d *Desk) readTranscript(ctx context.Context, i *desk.Import, body io.Reader, review bool) (*conversationfile.File, error) {
+func (d *Importer) readTranscript(ctx context.Context, i *desk.Import, body io.Reader, review bool) (*conversationfile.File, error) {
 	o := conversationfile.Options{
 		Kind:        i.Kind,
 		Columns:     columnOverrides(i),

@@ -105,7 +105,7 @@ func TestConversationErasedHalfwayThroughImport(t *testing.T) {
 	line := "10:00:01 - Ida: " + strings.Repeat("atlas ", 600) + "\n"
 	file := "ID,Timestamp,Name,Email,Transcript\n7,2026-09-01 10:00,Ida,ida@a.test,\"" + strings.Repeat(line, 40) + "\"\n"
 	d := newReimportDesk(t, desk.Level)
-	d.check(d.plan(desk.ImportedChats, file).Apply(t.Context(), d.Desk, nil))
+	d.check(d.plan(desk.ImportedChats, file).Apply(t.Context(), d.Importer, nil))
 
 	w := d.worker()
 	w.desk.Files = &singleBlob{text: file}

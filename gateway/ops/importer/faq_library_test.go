@@ -21,11 +21,11 @@ func TestEachLibraryImportsItsOwnFAQs(t *testing.T) {
 	}
 	read := func(who desk.Actor, file string) (p *Plan) {
 		t.Helper()
-		d := &Desk{Store: s, Actor: who, Do: func(ctx context.Context, c desk.Command) (desk.Result, error) {
+		d := &Importer{Store: s, Actor: who, Do: func(ctx context.Context, c desk.Command) (desk.Result, error) {
 			return s.Do(ctx, desk.Request{Actor: who, Command: c})
 		}}
 
-		p, err := d.Read(t.Context(), desk.ImportedFAQs, &File{Body: strings.NewReader(file), Table: true})
+		p, err := d.Plan(t.Context(), desk.ImportedFAQs, &File{Body: strings.NewReader(file), Table: true})
 		if err == nil {
 			err = p.Apply(t.Context(), d, func(int, int) {})
 		}

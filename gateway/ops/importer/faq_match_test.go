@@ -79,7 +79,7 @@ func TestFAQPlanShowsOverwritesAndYieldsToLaterEdits(t *testing.T) {
 	}
 
 	d.doAsLead(&desk.SetFAQ{FAQ: *d.contents().FAQs[0]})
-	d.check(p.Apply(t.Context(), d.Desk, func(int, int) {}))
+	d.check(p.Apply(t.Context(), d.Importer, func(int, int) {}))
 	if got := d.contents().FAQs[0].Answer; got != "No." || p.Skipped != 1 {
 		t.Errorf("got %q, %d skipped; want the edited FAQ to be skipped", got, p.Skipped)
 	}

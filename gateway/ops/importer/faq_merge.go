@@ -41,7 +41,7 @@ func (p *Plan) mergeFAQ(r desk.Reader, row *faqRow) bool {
 	line := row.source.Line
 	patch := row.patch()
 	refusal := faqops.CheckImportedState(stored, row.State)
-	changes := !faqfile.Same(*stored, patch.Apply(*stored))
+	changes := !faqfile.SameContent(*stored, patch.Apply(*stored))
 
 	switch {
 	case row.held && stored.State == desk.FAQPublished && changes: // the new text may be restricted

@@ -10,8 +10,8 @@ import (
 )
 
 // faqOptions reads what the desk contributes to the mapping of an FAQ file.
-func (d *Desk) faqOptions(ctx context.Context, f *File, table bool) (faqfile.Options, error) {
-	o := faqfile.Options{Given: columnOverrides(&f.Import), Table: table, Review: f.Review}
+func (d *Importer) faqOptions(ctx context.Context, f *File, table bool) (faqfile.Options, error) {
+	o := faqfile.Options{Overrides: columnOverrides(&f.Import), Table: table, Review: f.Review}
 	err := d.view(ctx, func(r desk.Reader) error {
 		for _, s := range r.StaffList() {
 			if !s.Disabled && s.Role >= desk.RoleTrainee {

@@ -92,7 +92,7 @@ func contentID(content []byte) string {
 }
 
 // storePictures stores the images that the desk doesn't have yet.
-func (d *Desk) storePictures(ctx context.Context, all []picture) error {
+func (d *Importer) storePictures(ctx context.Context, all []picture) error {
 	for _, p := range all {
 		f, err := desk.Read(ctx, d.Store, d.Actor, func(r desk.Reader) (*desk.File, error) { return r.File(p.id) })
 		if desk.IgnoreNotFound(err) != nil {

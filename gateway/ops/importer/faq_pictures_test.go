@@ -33,7 +33,7 @@ func TestPicturesSurviveExportAndImport(t *testing.T) {
 	s := newStore(t)
 	blobs := &desktest.Blobs{}
 	admin := desk.Actor{Kind: desk.AdminKind}
-	d := &Desk{Store: s, Actor: admin, Files: blobs, Do: func(ctx context.Context, c desk.Command) (desk.Result, error) {
+	d := &Importer{Store: s, Actor: admin, Files: blobs, Do: func(ctx context.Context, c desk.Command) (desk.Result, error) {
 		return s.Do(ctx, desk.Request{Actor: admin, Command: c})
 	}}
 	for _, again := range []bool{false, true} {
@@ -54,7 +54,7 @@ func TestPicturesSurviveExportAndImport(t *testing.T) {
 			t.Fatal(err)
 		}
 
-		p, err := d.Read(t.Context(), desk.ImportedFAQs, &File{Body: &file, Table: true})
+		p, err := d.Plan(t.Context(), desk.ImportedFAQs, &File{Body: &file, Table: true})
 		if err == nil {
 			err = p.Apply(t.Context(), d, func(int, int) {})
 		}

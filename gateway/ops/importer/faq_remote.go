@@ -26,7 +26,7 @@ const (
 	pictureTimeout = 20 * time.Second
 )
 
-// NewPictureClient returns a client for Desk.Web. It connects only to public addresses and the given
+// NewPictureClient returns a client for Importer.Web. It connects only to public addresses and the given
 // private networks, also after a redirect.
 func NewPictureClient(allowed func() []netip.Prefix) *http.Client {
 	client := egress.NewClient(pictureTimeout, func(a netip.Addr) bool {
@@ -64,7 +64,7 @@ type pictureFailure struct {
 }
 
 // copyPictures stores the remote pictures of q and makes it use them. Those that fail stay links.
-func (d *Desk) copyPictures(ctx context.Context, q *desk.FAQ, deadline time.Time) (failed []pictureFailure) {
+func (d *Importer) copyPictures(ctx context.Context, q *desk.FAQ, deadline time.Time) (failed []pictureFailure) {
 	for _, source := range slices.Compact(slices.Sorted(slices.Values(reuseCopies(q)))) {
 		p, err := d.download(ctx, source, deadline)
 		if err == nil {
@@ -81,7 +81,7 @@ func (d *Desk) copyPictures(ctx context.Context, q *desk.FAQ, deadline time.Time
 	return failed
 }
 
-func (d *Desk) download(ctx context.Context, source string, deadline time.Time) (picture, error) {
+func (d *Importer) download(ctx context.Context, source string, deadline time.Time) (picture, error) {
 	if time.Now().After(deadline) {
 		return picture{}, errors.New("the import ran out of time; import the file again to copy the rest")
 	}

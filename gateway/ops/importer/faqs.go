@@ -26,7 +26,7 @@ var faqAccess = map[desk.FAQState]string{
 }
 
 // planFAQs plans an FAQ import. An existing FAQ changes only in the fields that the file has.
-func planFAQs(ctx context.Context, d *Desk, f *File) (*Plan, error) {
+func planFAQs(ctx context.Context, d *Importer, f *File) (*Plan, error) {
 	isSpreadsheet := slices.Contains([]string{".csv", ".tsv", ".xlsx", ".xls", ".ods"},
 		strings.ToLower(filepath.Ext(f.Name)))
 	o, err := d.faqOptions(ctx, f, f.Table || isSpreadsheet)
@@ -100,7 +100,7 @@ func (p *Plan) addFAQ(r desk.Reader, importID string, q desk.FAQ, old *desk.FAQ)
 
 	isNew := old == nil
 	copies := p.copying && len(remote) > 0
-	if !isNew && !copies && faqfile.Same(*old, q) {
+	if !isNew && !copies && faqfile.SameContent(*old, q) {
 		p.Same++
 		return nil
 	}

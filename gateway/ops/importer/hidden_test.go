@@ -20,11 +20,11 @@ func (d *reimportDesk) answerDoubt(id, option string) {
 }
 
 // assertRefused checks that a file raises exactly one doubt, and cannot be imported.
-func (d *reimportDesk) assertRefused(t *testing.T, kind desk.ImportKind, file, id string) sheet.Doubt {
+func (d *reimportDesk) assertRefused(t *testing.T, kind desk.ImportKind, file, id string) sheet.OpenQuestion {
 	t.Helper()
 	p := d.plan(kind, file)
-	err := p.Apply(t.Context(), d.Desk, func(int, int) {})
-	if open := p.OpenDoubts(); !errors.Is(err, sheet.ErrOpenDoubts) || len(open) != 1 || open[0].ID != id {
+	err := p.Apply(t.Context(), d.Importer, func(int, int) {})
+	if open := p.OpenDoubts(); !errors.Is(err, sheet.ErrOpenQuestions) || len(open) != 1 || open[0].ID != id {
 		t.Fatalf("got %v and %+v, want a refusal for %q", err, open, id)
 	}
 	return p.OpenDoubts()[0]

@@ -3,9 +3,9 @@
 // Package importer imports FAQs, saved replies, staff, the patron directory, recorded questions,
 // and chats and tickets exported from another system.
 //
-// The web UI and the CLI use the same steps for all of them. Desk.Read turns a file into a Plan,
+// The web UI and the CLI use the same steps for all of them. Importer.Read turns a file into a Plan,
 // which shows how the file was parsed, what would change and which rows are skipped. Plan.Apply
-// makes the changes, and Desk.Undo reverts them within a day. Each kind of import has its own
+// makes the changes, and Importer.Undo reverts them within a day. Each kind of import has its own
 // source file and an entry in KindOf.
 //
 // Chats and tickets are imported in the background by a Worker on the leader, so an import survives
@@ -33,12 +33,12 @@ import (
 
 // Kind describes one kind of import.
 type Kind struct {
-	Noun    string      // singular name of an imported item
-	Names   sheet.Names // recognised columns and their headings
-	MaxFile int64       // bytes
-	Heads   []string    // column headings for Plan.Rows
+	Noun    string         // singular name of an imported item
+	Names   sheet.Headings // recognised columns and their headings
+	MaxFile int64          // bytes
+	Heads   []string       // column headings for Plan.Rows
 
-	plan func(ctx context.Context, d *Desk, f *File) (*Plan, error)
+	plan func(ctx context.Context, d *Importer, f *File) (*Plan, error)
 	undo func(id string) desk.Command // repeated while the reply's Value is "more"
 }
 
@@ -50,7 +50,7 @@ func KindOf(k desk.ImportKind) Kind {
 	case desk.ImportedFAQs:
 		return Kind{
 			Noun:    "FAQ",
-			Names:   faqfile.Names(),
+			Names:   faqfile.Headings(),
 			MaxFile: faqfile.MaxFile,
 			Heads:   []string{"Question", "Answer", "Status"},
 			plan:    planFAQs,
@@ -59,7 +59,7 @@ func KindOf(k desk.ImportKind) Kind {
 	case desk.ImportedSavedReplies:
 		return Kind{
 			Noun:    "reply",
-			Names:   savedreplyfile.Names(),
+			Names:   savedreplyfile.Headings(),
 			MaxFile: savedreplyfile.MaxFile,
 			Heads:   []string{"Name", "Reply"},
 			plan:    planReplies,
@@ -68,7 +68,7 @@ func KindOf(k desk.ImportKind) Kind {
 	case desk.ImportedStaff:
 		return Kind{
 			Noun:    "person",
-			Names:   stafffile.Names(),
+			Names:   stafffile.Headings(),
 			MaxFile: stafffile.MaxFile,
 			Heads:   []string{"Username", "Name", "Email", "Role", "Departments"},
 			plan:    planStaff,
@@ -79,7 +79,7 @@ func KindOf(k desk.ImportKind) Kind {
 	case desk.ImportedPatrons:
 		return Kind{
 			Noun:    "person",
-			Names:   directory.Names(),
+			Names:   directory.Headings(),
 			MaxFile: directory.MaxFile,
 			Heads:   []string{"Name", "Email", "Phone", "Library card", "Group"},
 			plan:    planPatrons,
@@ -88,7 +88,7 @@ func KindOf(k desk.ImportKind) Kind {
 
 	return Kind{
 		Noun:    "chat",
-		Names:   conversationfile.Names(),
+		Names:   conversationfile.Headings(),
 		MaxFile: conversationfile.MaxFile,
 		Heads:   []string{"Started", "Patron", "Department", "Messages"},
 		plan:    planConversations,
@@ -96,8 +96,8 @@ func KindOf(k desk.ImportKind) Kind {
 	}
 }
 
-// Desk gives an import access to the desk, with the permissions of Actor.
-type Desk struct {
+// Importer gives an import access to the desk, with the permissions of Actor.
+type Importer struct {
 	Store   desk.Store
 	Actor   desk.Actor
 	Do      func(context.Context, desk.Command) (desk.Result, error) // commits a command as Actor
@@ -112,7 +112,7 @@ type Patrons interface {
 	Replace(ctx context.Context, actor desk.Actor, library string, file []byte) error
 }
 
-func (d *Desk) view(ctx context.Context, f func(desk.Reader) error) error {
+func (d *Importer) view(ctx context.Context, f func(desk.Reader) error) error {
 	return d.Store.View(ctx, d.Actor, f)
 }
 
@@ -131,7 +131,7 @@ type File struct {
 }
 
 // columnOverrides returns the choices that the user made for columns and values.
-func columnOverrides(i *desk.Import) sheet.Given { return sheet.GivenFrom(i.Columns) }
+func columnOverrides(i *desk.Import) sheet.Overrides { return sheet.OverridesFrom(i.Columns) }
 
 // Body is a file of known size, which lets parsers allocate exactly the memory needed.
 type Body struct {
@@ -162,9 +162,9 @@ type FileError struct{ err error }
 func (e *FileError) Error() string { return e.err.Error() }
 func (e *FileError) Unwrap() error { return e.err }
 
-// Read plans an import without changing anything. On a *FileError that mapping the columns could
+// Plan plans an import without changing anything. On a *FileError that mapping the columns could
 // fix, the returned Plan lists the columns.
-func (d *Desk) Read(ctx context.Context, kind desk.ImportKind, f *File) (*Plan, error) {
+func (d *Importer) Plan(ctx context.Context, kind desk.ImportKind, f *File) (*Plan, error) {
 	f.ID = cmp.Or(f.ID, NewID(time.Now()))
 	return KindOf(kind).plan(ctx, d, f)
 }

@@ -14,7 +14,7 @@ import (
 )
 
 // planMapped plans an import with choices of the form "heading=field" or "heading=value=option".
-func planMapped(t *testing.T, d *Desk, kind desk.ImportKind, text string, choices ...string) (*Plan, error) {
+func planMapped(t *testing.T, d *Importer, kind desk.ImportKind, text string, choices ...string) (*Plan, error) {
 	f := &File{Import: desk.Import{At: desktest.Start, By: "nora"}, Body: strings.NewReader(text)}
 	for _, choice := range choices {
 		name, value, _ := strings.Cut(choice, "=")
@@ -24,7 +24,7 @@ func planMapped(t *testing.T, d *Desk, kind desk.ImportKind, text string, choice
 		}
 		f.Columns = append(f.Columns, desk.FieldValue{Name: name, Value: value})
 	}
-	return d.Read(t.Context(), kind, f)
+	return d.Plan(t.Context(), kind, f)
 }
 
 func TestMapping(t *testing.T) {

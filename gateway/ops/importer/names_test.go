@@ -13,7 +13,7 @@ import (
 
 // A heading says one thing in each kind of table, so that the same file is always read in the same way.
 func TestHeadingsAreUnambiguous(t *testing.T) {
-	all := map[string]sheet.Names{"shifts": rotafile.Names()}
+	all := map[string]sheet.Headings{"shifts": rotafile.Headings()}
 	for _, kind := range []desk.ImportKind{desk.ImportedFAQs, desk.ImportedSavedReplies, desk.ImportedStaff, desk.ImportedPatrons, desk.ImportedChats} {
 		all[string(kind)] = KindOf(kind).Names
 	}

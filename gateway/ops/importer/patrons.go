@@ -21,7 +21,7 @@ const replicateTimeout = 9 * time.Minute
 const smallDirectory = 100
 
 // planPatrons plans replacing the patron directory with a file.
-func planPatrons(ctx context.Context, d *Desk, f *File) (*Plan, error) {
+func planPatrons(ctx context.Context, d *Importer, f *File) (*Plan, error) {
 	t, err := directory.Read(f.Body, columnOverrides(&f.Import))
 	p := &Plan{Report: t.Report}
 	if err != nil {
@@ -46,7 +46,7 @@ func planPatrons(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 	})
 
 	if before := same + p.Changed + gone; before > smallDirectory && 2*len(t.People) < before {
-		p.Ask(columnOverrides(&f.Import), sheet.Doubt{
+		p.Ask(columnOverrides(&f.Import), sheet.OpenQuestion{
 			ID:      "shrink",
 			Cause:   fmt.Sprintf("the directory would shrink from %d people to %d, so the file may be incomplete", before, len(t.People)),
 			Options: []sheet.Option{{ID: "replace", Label: "Replace the directory anyway"}},
@@ -78,7 +78,7 @@ func planPatrons(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 
 // patronsToReplace returns the library whose directory the file replaces, and that directory. It asks
 // for the library if the file names none and no library could search a desk-wide directory.
-func (d *Desk) patronsToReplace(ctx context.Context, f *File, report *sheet.Report) (library, old string, err error) {
+func (d *Importer) patronsToReplace(ctx context.Context, f *File, report *sheet.Report) (library, old string, err error) {
 	if d.Patrons == nil {
 		return "", "", nil
 	}
@@ -90,7 +90,7 @@ func (d *Desk) patronsToReplace(ctx context.Context, f *File, report *sheet.Repo
 
 	library = f.Library
 	if library == "" && len(owners) > 0 {
-		doubt := sheet.Doubt{
+		doubt := sheet.OpenQuestion{
 			ID:    "library",
 			Cause: "no library could see these patrons unless you choose theirs (in a command, with --library)",
 		}
@@ -98,9 +98,9 @@ func (d *Desk) patronsToReplace(ctx context.Context, f *File, report *sheet.Repo
 			doubt.Options = append(doubt.Options, sheet.Option{ID: l.ID, Label: l.Name})
 		}
 
-		given := columnOverrides(&f.Import)
-		library = report.Ask(given, doubt)
-		if _, answered := doubt.Find(given[sheet.AnswerKey(doubt.ID)]); !answered {
+		overrides := columnOverrides(&f.Import)
+		library = report.Ask(overrides, doubt)
+		if _, answered := doubt.Find(overrides[sheet.AnswerKey(doubt.ID)]); !answered {
 			return "", "", nil // a comparison with an arbitrary library's directory would mislead
 		}
 	}

@@ -11,8 +11,8 @@ import (
 )
 
 func TestPatronImportWithoutDirectory(t *testing.T) {
-	d := &Desk{}
-	plan, err := d.Read(t.Context(), desk.ImportedPatrons, &File{Body: strings.NewReader("name,card\nTia Moss,7")})
+	d := &Importer{}
+	plan, err := d.Plan(t.Context(), desk.ImportedPatrons, &File{Body: strings.NewReader("name,card\nTia Moss,7")})
 	if err != nil {
 		t.Fatal(err)
 	}

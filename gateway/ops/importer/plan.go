@@ -128,7 +128,7 @@ func (p *Plan) Access() string {
 
 // Apply commits the changes, skipping and reporting those that the desk refuses. For chats and
 // tickets it only queues the import for the Worker. It changes nothing while a doubt is open.
-func (p *Plan) Apply(ctx context.Context, d *Desk, progress func(done, of int)) error {
+func (p *Plan) Apply(ctx context.Context, d *Importer, progress func(done, of int)) error {
 	if err := p.CheckDoubts(); err != nil {
 		return err
 	}

@@ -77,7 +77,7 @@ func assertApplyMatchesPlan(t *rapid.T, kind desk.ImportKind, text string) {
 	}
 
 	admin := desk.Actor{Kind: desk.AdminKind}
-	d := &Desk{
+	d := &Importer{
 		Store:   s,
 		Actor:   admin,
 		Files:   &desktest.Blobs{},
@@ -94,7 +94,7 @@ func assertApplyMatchesPlan(t *rapid.T, kind desk.ImportKind, text string) {
 			Import: desk.Import{Kind: kind, Name: "x.csv", File: desktest.FileHash(text), At: s.Now()},
 		}
 		f.Columns = []desk.FieldValue{{Name: sheet.EncodingKey, Value: "macintosh"}}
-		return d.Read(t.Context(), kind, f)
+		return d.Plan(t.Context(), kind, f)
 	}
 
 	said := func(p *Plan) string {

@@ -39,7 +39,7 @@ func TestQuestionsAreNeitherLostNorDoubled(t *testing.T) {
 		importQuestions(t, d, "1", c.first)
 		for range 2 {
 			f := &File{Import: desk.Import{ID: "2", At: desktest.Start, Columns: c.columns}, Body: strings.NewReader(c.second)}
-			p, err := d.Read(t.Context(), desk.ImportedQuestions, f)
+			p, err := d.Plan(t.Context(), desk.ImportedQuestions, f)
 			if err == nil {
 				err = p.Apply(t.Context(), d, func(int, int) {})
 			}
@@ -86,7 +86,7 @@ func TestQuestionLayouts(t *testing.T) {
 		"Date,Who\nA,Pupil\nA,Guest\nB,Pupil\nB,Guest\n":                                    "<nil> 4 ",
 	} {
 		body := strings.NewReader(strings.NewReplacer("A", first, "B", second).Replace(text))
-		p, err := newQuestionDesk(t).Read(t.Context(), desk.ImportedQuestions, &File{Import: desk.Import{At: desktest.Start}, Body: body})
+		p, err := newQuestionDesk(t).Plan(t.Context(), desk.ImportedQuestions, &File{Import: desk.Import{At: desktest.Start}, Body: body})
 		if got := fmt.Sprint(err, p.New, p.Remarks); !strings.Contains(got, want) {
 			t.Errorf("%q: got %s, want %q", text, got, want)
 		}

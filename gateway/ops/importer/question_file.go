@@ -34,8 +34,8 @@ const (
 
 // questionNames returns the recognised headings of a Reference Analytics export. Libraries name
 // most of its columns themselves. The question, answer and notes are never read.
-func questionNames() sheet.Names {
-	return sheet.Names{
+func questionNames() sheet.Headings {
+	return sheet.Headings{
 		"id":           "id transactionid",
 		"date":         "date datetime timestamp asked created",
 		"time":         "time",
@@ -101,27 +101,27 @@ func newQuestionFile(i *desk.Import, d *desk.Department, staff []*desk.Staff) *q
 }
 
 // open reads the headings. A column with the label of a multiple-choice field goes to that field.
-func (f *questionFile) open(body io.Reader, given sheet.Given) (*sheet.Table, error) {
+func (f *questionFile) open(body io.Reader, overrides sheet.Overrides) (*sheet.Table, error) {
 	names := questionNames()
 	builtIn := strings.Fields(strings.Join(slices.Collect(maps.Values(names)), " "))
 
 	for _, field := range f.department.AllFields() {
 		heading := sheet.Key(field.Title())
-		holds, mapped := given[heading]
+		holds, mapped := overrides[heading]
 		if len(field.Choices) > 0 && (holds == customColumn || (!mapped && !slices.Contains(builtIn, heading))) {
 			names[customColumn+field.Name] = heading
 			if mapped {
-				given[heading] = customColumn + field.Name
+				overrides[heading] = customColumn + field.Name
 			}
 		}
 	}
 
-	t, err := sheet.Read(body, sheet.Kind{
-		Names: names,
-		Given: given,
-		Bytes: maxQuestionFile,
-		Large: "export one year at a time",
-		Lines: 2000,
+	t, err := sheet.Read(body, sheet.TableKind{
+		Names:     names,
+		Overrides: overrides,
+		Bytes:     maxQuestionFile,
+		Large:     "export one year at a time",
+		Lines:     2000,
 
 		Prefixes:   []string{"question", "enquiry", "inquiry"},
 		Unprefixed: []string{"id", "linked"},
@@ -130,7 +130,7 @@ func (f *questionFile) open(body io.Reader, given sheet.Given) (*sheet.Table, er
 		return nil, err
 	}
 
-	remarks, err := f.prepare(t, given)
+	remarks, err := f.prepare(t, overrides)
 	if err != nil {
 		f.Report = t.Report()
 		return nil, err
@@ -143,9 +143,9 @@ func (f *questionFile) open(body io.Reader, given sheet.Given) (*sheet.Table, er
 		f.Note(0, "%s", remark)
 	}
 
-	f.askAboutTotals(given)
+	f.askAboutTotals(overrides)
 	t.NoteDiscarded(&f.Report, "count", "linked", customColumn)
-	f.values = sheet.NewMapper(&f.Report, given, false)
+	f.values = sheet.NewMapper(&f.Report, overrides, false)
 	for i, c := range f.Columns {
 		if c.Holds == customColumn {
 			f.Note(0, "«%.100s» is not imported, because there is no multiple-choice field with that label", c.Heading)
@@ -188,8 +188,8 @@ func (f *questionFile) checkDateColumn(t *sheet.Table) error {
 	return t.Missing("date", "there is no date column")
 }
 
-func (f *questionFile) read(body io.Reader, given sheet.Given) error {
-	t, err := f.open(body, given)
+func (f *questionFile) read(body io.Reader, overrides sheet.Overrides) error {
+	t, err := f.open(body, overrides)
 	if err != nil {
 		return err
 	}
@@ -199,7 +199,7 @@ func (f *questionFile) read(body io.Reader, given sheet.Given) error {
 		return err
 	}
 
-	var imported []sheet.Place
+	var imported []sheet.RowPosition
 	for _, place := range rows {
 		row := t.At(place)
 		before := len(f.questions)
@@ -219,7 +219,7 @@ func (f *questionFile) read(body io.Reader, given sheet.Given) error {
 	}
 
 	if f.counted {
-		imported = f.askAboutSumRows(t, given, imported)
+		imported = f.askAboutSumRows(t, overrides, imported)
 	}
 	t.NoteHidden(&f.Report, imported)
 	if len(f.doubtful) > 0 {
@@ -232,11 +232,11 @@ func (f *questionFile) read(body io.Reader, given sheet.Given) error {
 }
 
 // scan locates the rows to import, and detects the order of day and month.
-func (f *questionFile) scan(t *sheet.Table) (rows []sheet.Place, err error) {
+func (f *questionFile) scan(t *sheet.Table) (rows []sheet.RowPosition, err error) {
 	var dates []string
 	size := 0
 	for row := range t.Rows() {
-		size += row.Place.Len()
+		size += row.Position.Len()
 		switch {
 		case size > maxGridBytes:
 			return nil, errors.New("the grid is too large; remove unneeded columns, or import one year at a time")
@@ -246,7 +246,7 @@ func (f *questionFile) scan(t *sheet.Table) (rows []sheet.Place, err error) {
 			f.Skip(row.Line, "%s", row.Defect())
 			continue
 		default:
-			rows = append(rows, row.Place)
+			rows = append(rows, row.Position)
 		}
 
 		if f.grid == "" {
@@ -257,8 +257,8 @@ func (f *questionFile) scan(t *sheet.Table) (rows []sheet.Place, err error) {
 		f.uses24Hour = f.uses24Hour || rotafile.Uses24HourClock(desk.CutBytes(row.Cell("time"), rota.MaxDate))
 	}
 
-	if f.dates == rota.Unsure {
-		f.dates, err = rota.OrderOf(dates)
+	if f.dates == rota.UnknownOrder {
+		f.dates, err = rota.InferDateOrder(dates)
 	}
 	return rows, err
 }
@@ -271,7 +271,7 @@ func (f *questionFile) add(row sheet.Row) error {
 		return err
 	}
 
-	at, err := rota.ParseMoment(when, f.dates, f.zone)
+	at, err := rota.ParseTimestamp(when, f.dates, f.zone)
 	switch {
 	case when == "":
 		return errors.New("there is no date")

@@ -32,7 +32,7 @@ var linkedExports = map[desk.ImportKind]string{
 }
 
 // processImports commits commands, and processes the imports with text as their file.
-func processImports(t *testing.T, d *Desk, text string, commands ...desk.Command) {
+func processImports(t *testing.T, d *Importer, text string, commands ...desk.Command) {
 	t.Helper()
 	for _, c := range commands {
 		if err := d.Store.(*desktest.Store).Admin(c); err != nil {
@@ -44,7 +44,7 @@ func processImports(t *testing.T, d *Desk, text string, commands ...desk.Command
 	}
 }
 
-func importExport(t *testing.T, d *Desk, kind desk.ImportKind, department, text string) {
+func importExport(t *testing.T, d *Importer, kind desk.ImportKind, department, text string) {
 	t.Helper()
 	id := string(kind)
 	if kind == desk.ImportedQuestions {
@@ -56,7 +56,7 @@ func importExport(t *testing.T, d *Desk, kind desk.ImportKind, department, text 
 	processImports(t, d, text, set, &desk.BeginImport{ID: id})
 }
 
-func deskWithExports(t *testing.T, order []desk.ImportKind) *Desk {
+func deskWithExports(t *testing.T, order []desk.ImportKind) *Importer {
 	t.Helper()
 	d := newQuestionDesk(t)
 	for _, kind := range order {
@@ -65,7 +65,7 @@ func deskWithExports(t *testing.T, order []desk.ImportKind) *Desk {
 	return d
 }
 
-func countedQuestions(t *testing.T, d *Desk) (all []string) {
+func countedQuestions(t *testing.T, d *Importer) (all []string) {
 	t.Helper()
 	err := d.Store.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
 		return r.EachQuestionStats(desk.StatsFilter{To: desktest.Start}, func(q desk.QuestionStats) error {

@@ -105,10 +105,10 @@ func (f *questionFile) channel(row sheet.Row) desk.Channel {
 	v := f.values.MapField(channelTarget, row, "channel", func(_, cell string) sheet.Guess {
 		all := channelsIn(cell)
 		if len(all) > 0 {
-			return sheet.Sure(string(all[0]))
+			return sheet.SureGuess(string(all[0]))
 		}
 		if channel := legacyChannel(cell); channel != desk.ChannelOther {
-			return sheet.Assume(string(channel))
+			return sheet.AssumedGuess(string(channel))
 		}
 		return sheet.Guess{}
 	})
@@ -117,7 +117,7 @@ func (f *questionFile) channel(row sheet.Row) desk.Channel {
 		for h := range row.Texts("channel") {
 			heading = cmp.Or(heading, h)
 		}
-		v = f.values.Map(channelTarget, cmp.Or(heading, sheet.AllRows), "", func() sheet.Guess { return sheet.Sure(string(desk.ChannelDesk)) })
+		v = f.values.Map(channelTarget, cmp.Or(heading, sheet.AllRows), "", func() sheet.Guess { return sheet.SureGuess(string(desk.ChannelDesk)) })
 	}
 
 	channel := desk.Channel(v.Choice)
@@ -146,7 +146,7 @@ func (f *questionFile) spent(row sheet.Row) desk.TimeSpent {
 				"add (mm:ss) to the heading", heading)
 		}
 		if spent := parseTimeSpent(cell, heading); spent != 0 {
-			return sheet.Sure(spentTarget.Options[spent].ID)
+			return sheet.SureGuess(spentTarget.Options[spent].ID)
 		}
 		return sheet.Guess{}
 	})
@@ -197,7 +197,7 @@ func (f *questionFile) topic(row sheet.Row) string {
 // type", "1 - Directional question" is Directional.
 func (f *questionFile) guessTopic(heading, cell string) sheet.Guess {
 	if known := sheet.MatchOption(f.department.Topics(), cell); known != "" {
-		return sheet.Sure(known)
+		return sheet.SureGuess(known)
 	}
 	if strings.ContainsAny(cell, ";|") {
 		return sheet.Guess{}
@@ -207,9 +207,9 @@ func (f *questionFile) guessTopic(heading, cell string) sheet.Guess {
 		return slices.Contains(sheet.Words(heading), word)
 	})
 	if option, ok := f.topics.Find(strings.Join(words, " ")); ok && !strings.EqualFold(option.ID, cell) {
-		return sheet.Sure(option.ID)
+		return sheet.SureGuess(option.ID)
 	}
-	return sheet.Sure(asWritten)
+	return sheet.SureGuess(asWritten)
 }
 
 // startRow prepares the mapping of a row's values.

@@ -89,7 +89,7 @@ func (f *questionFile) compareDays(r desk.Reader, fresh []desk.RecordedQuestion,
 // askAboutCountedDays adds a doubt if a tally has other counts for days that already have one. fresh and
 // matched are from newQuestions. It returns the questions to import.
 func (f *questionFile) askAboutCountedDays(
-	r desk.Reader, given sheet.Given, fresh []desk.RecordedQuestion, matched map[string]bool,
+	r desk.Reader, overrides sheet.Overrides, fresh []desk.RecordedQuestion, matched map[string]bool,
 ) []desk.RecordedQuestion {
 	if !f.isTally() {
 		return fresh
@@ -120,7 +120,7 @@ func (f *questionFile) askAboutCountedDays(
 
 	increases := withoutEdited(fresh, unmatched)
 	doubt := countedDaysDoubt(differing, overlaps, overlaps || len(increases) < len(fresh))
-	if f.Ask(given, doubt) == answerNewer {
+	if f.Ask(overrides, doubt) == answerNewer {
 		return increases
 	}
 	return fresh
@@ -131,13 +131,13 @@ const answerNewer = "newer"
 
 // countedDaysDoubt returns the doubt about the given dates. Questions that are identical to stored ones
 // (overlaps) can't be added as further ones, and a file that resembles nothing can't be a newer copy.
-func countedDaysDoubt(dates []string, overlaps, resembles bool) sheet.Doubt {
+func countedDaysDoubt(dates []string, overlaps, resembles bool) sheet.OpenQuestion {
 	which := dates[0] + " already has a tally"
 	if len(dates) > 1 {
 		which = fmt.Sprintf("%d days, from %s to %s, already have a tally", len(dates), dates[0], dates[len(dates)-1])
 	}
 
-	d := sheet.Doubt{ID: "counted-days", Cause: which + " with other counts"}
+	d := sheet.OpenQuestion{ID: "counted-days", Cause: which + " with other counts"}
 	if resembles {
 		d.Options = append(d.Options, sheet.Option{ID: answerNewer, Label: "It is a newer copy: add the increases, and lower no count"})
 	}

@@ -128,7 +128,7 @@ func splitSums(rows []tallyRow, minRows int) (sums, others []tallyRow) {
 
 // findSumRows returns the imported rows of a tally that are the sum of rows above or below them. A
 // spreadsheet's SUM includes the hidden rows that the import leaves out, and its SUBTOTAL does not.
-func (f *questionFile) findSumRows(t *sheet.Table, imported []sheet.Place) []tallyRow {
+func (f *questionFile) findSumRows(t *sheet.Table, imported []sheet.RowPosition) []tallyRow {
 	isImported := linesOf(imported)
 	sums := f.sumsAmong(t, isImported)
 	if leftOut := t.LeftOut(); len(leftOut) > 0 {
@@ -140,7 +140,7 @@ func (f *questionFile) findSumRows(t *sheet.Table, imported []sheet.Place) []tal
 	return slices.CompactFunc(sums, func(a, b tallyRow) bool { return a.line == b.line })
 }
 
-func linesOf(places []sheet.Place) map[int]bool {
+func linesOf(places []sheet.RowPosition) map[int]bool {
 	lines := map[int]bool{}
 	for _, p := range places {
 		lines[p.Line()] = true
@@ -183,7 +183,7 @@ func withoutChance(sums []tallyRow, labels map[string]int) []tallyRow {
 
 // askAboutSumRows adds a doubt if a tally has rows of sums. Unless the user counts them, it removes their
 // questions. It returns the places that are still imported.
-func (f *questionFile) askAboutSumRows(t *sheet.Table, given sheet.Given, imported []sheet.Place) []sheet.Place {
+func (f *questionFile) askAboutSumRows(t *sheet.Table, overrides sheet.Overrides, imported []sheet.RowPosition) []sheet.RowPosition {
 	const maxListed = 20
 
 	sums := f.findSumRows(t, imported)
@@ -201,7 +201,7 @@ func (f *questionFile) askAboutSumRows(t *sheet.Table, given sheet.Given, import
 		found = append(found[:maxListed], fmt.Sprintf("and %d more", len(found)-maxListed))
 	}
 
-	answer := f.Ask(given, sheet.Doubt{
+	answer := f.Ask(overrides, sheet.OpenQuestion{
 		ID:    "sum-rows",
 		Cause: fmt.Sprintf("a row equals the sum of other rows (%s), so its questions may count twice", strings.Join(found, ", ")),
 		Options: []sheet.Option{
@@ -215,5 +215,5 @@ func (f *questionFile) askAboutSumRows(t *sheet.Table, given sheet.Given, import
 
 	f.Skipped += len(sums)
 	f.questions = slices.DeleteFunc(f.questions, func(q fileQuestion) bool { return isSum[q.line] })
-	return slices.DeleteFunc(imported, func(p sheet.Place) bool { return isSum[p.Line()] })
+	return slices.DeleteFunc(imported, func(p sheet.RowPosition) bool { return isSum[p.Line()] })
 }

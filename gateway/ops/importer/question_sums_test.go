@@ -146,7 +146,7 @@ func TestTallyWithValuesUnderMergedHeadingIsRefused(t *testing.T) {
 	d.check(book.Close())
 
 	i := desk.Import{Kind: desk.ImportedQuestions, Columns: d.columns, At: d.store.Now(), Departments: []desk.FieldValue{{Value: "north"}}}
-	_, err = d.Read(t.Context(), i.Kind, &File{Import: i, Body: file})
+	_, err = d.Plan(t.Context(), i.Kind, &File{Import: i, Body: file})
 	if err == nil || !strings.Contains(err.Error(), "merged headings («6/13/26»)") {
 		t.Errorf("got %v, want a refusal that names the merged heading", err)
 	}

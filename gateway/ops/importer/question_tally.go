@@ -41,7 +41,7 @@ var gridFields = map[string]string{
 }
 
 // totalColumnDoubt is about the columns in tally.wrongTotals.
-var totalColumnDoubt = sheet.Doubt{ID: "total-column", Options: []sheet.Option{
+var totalColumnDoubt = sheet.OpenQuestion{ID: "total-column", Options: []sheet.Option{
 	{ID: "ignore", Label: "Count only the other columns"},
 	{ID: answerCount, Label: "Count it as further questions"},
 }}
@@ -51,7 +51,7 @@ const answerCount = "count"
 
 // prepare unpivots a grid, and keeps a total from being added to its parts. It returns remarks on the
 // columns that are counted.
-func (y *tally) prepare(t *sheet.Table, given sheet.Given) (remarks []string, err error) {
+func (y *tally) prepare(t *sheet.Table, overrides sheet.Overrides) (remarks []string, err error) {
 	y.grid, err = t.GridKind()
 	if err != nil {
 		return nil, err
@@ -78,7 +78,7 @@ func (y *tally) prepare(t *sheet.Table, given sheet.Given) (remarks []string, er
 		}
 
 		y.wrongTotals = append(y.wrongTotals, wrongTotal{c.Column, line})
-		if given.Answer(totalColumnDoubt) == answerCount {
+		if overrides.Answer(totalColumnDoubt) == answerCount {
 			added = append(added, c.Heading)
 		} else {
 			t.Remap(c, "")
@@ -95,7 +95,7 @@ func (y *tally) prepare(t *sheet.Table, given sheet.Given) (remarks []string, er
 }
 
 // askAboutTotals adds a doubt if a counted total is not the sum of the other columns.
-func (f *questionFile) askAboutTotals(given sheet.Given) {
+func (f *questionFile) askAboutTotals(overrides sheet.Overrides) {
 	if len(f.wrongTotals) == 0 {
 		return
 	}
@@ -112,7 +112,7 @@ func (f *questionFile) askAboutTotals(given sheet.Given) {
 
 	d := totalColumnDoubt
 	d.Cause = fmt.Sprintf("«%.300s» differs from the sum of the other columns, first on line %d", strings.Join(headings, "», «"), f.wrongTotals[0].line)
-	f.Ask(given, d)
+	f.Ask(overrides, d)
 }
 
 // isTotalHeading reports whether a column is headed as a total. "Morning subtotal" is not, since it is often
@@ -177,7 +177,7 @@ func (f *questionFile) adviseOnCounts(headings []string) {
 		strings.Join(parts, "», «"), sheet.TopicHeading, sheet.ChannelHeading, sheet.TimeHeading, sheet.DayHeading, totals)
 }
 
-// timestamp returns when a row's questions were asked, for rota.ParseMoment. In a grid, a time range
+// timestamp returns when a row's questions were asked, for rota.ParseTimestamp. In a grid, a time range
 // stands for its start.
 func (f *questionFile) timestamp(row sheet.Row) (string, error) {
 	if f.grid == "" {
@@ -205,9 +205,9 @@ func (f *questionFile) timestamp(row sheet.Row) (string, error) {
 	}
 
 	minute, doubtful, err := rotafile.GridStart(desk.CutBytes(label, rota.MaxDate), f.uses24Hour)
-	reading := fmt.Sprintf("«%.40s» at %s", label, rota.Clock(minute))
+	reading := fmt.Sprintf("«%.40s» at %s", label, rota.FormatTimeOfDay(minute))
 	if doubtful && len(f.doubtful) < maxListed && !slices.Contains(f.doubtful, reading) {
 		f.doubtful = append(f.doubtful, reading)
 	}
-	return date + " " + rota.Clock(minute), err
+	return date + " " + rota.FormatTimeOfDay(minute), err
 }

@@ -33,7 +33,7 @@ func questionsKind() Kind {
 
 // planQuestions plans the import of reference transactions as recorded questions. Those imported
 // before are skipped, so an interrupted import is completed by running it again.
-func planQuestions(ctx context.Context, d *Desk, f *File) (*Plan, error) {
+func planQuestions(ctx context.Context, d *Importer, f *File) (*Plan, error) {
 	p := &Plan{Questions: &Questions{}}
 	var file *questionFile
 	err := d.view(ctx, func(r desk.Reader) error {

@@ -25,7 +25,7 @@ const transactions = `Id,Date,Time,Question,Answer,Entered By,Location,Communica
 4,2099-01-01,11:00:00,Early,,nils,,Phone,,,,,,
 `
 
-func newQuestionDesk(t *testing.T) *Desk {
+func newQuestionDesk(t *testing.T) *Importer {
 	s := desktest.NewCurrentStore()
 	patronType := desk.CustomField{Name: "who", Label: "Patron type", Choices: []string{"Student"}}
 	for _, err := range []error{
@@ -39,15 +39,15 @@ func newQuestionDesk(t *testing.T) *Desk {
 	}
 
 	nora := desk.StaffActor("nora", "")
-	return &Desk{Store: s, Actor: nora, Do: func(ctx context.Context, c desk.Command) (desk.Result, error) {
+	return &Importer{Store: s, Actor: nora, Do: func(ctx context.Context, c desk.Command) (desk.Result, error) {
 		return s.Do(ctx, desk.Request{Actor: nora, Command: c})
 	}}
 }
 
-func importQuestions(t *testing.T, d *Desk, id, text string) *Plan {
+func importQuestions(t *testing.T, d *Importer, id, text string) *Plan {
 	t.Helper()
 	f := &File{Import: desk.Import{ID: id, At: desktest.Start}, Body: strings.NewReader(text)}
-	p, err := d.Read(t.Context(), desk.ImportedQuestions, f)
+	p, err := d.Plan(t.Context(), desk.ImportedQuestions, f)
 	if err == nil {
 		err = p.Apply(t.Context(), d, func(int, int) {})
 	}
@@ -57,7 +57,7 @@ func importQuestions(t *testing.T, d *Desk, id, text string) *Plan {
 	return p
 }
 
-func storedQuestions(t *testing.T, d *Desk) []string {
+func storedQuestions(t *testing.T, d *Importer) []string {
 	t.Helper()
 	all, err := desk.Get(t.Context(), d.Store, d.Actor, func(r desk.Reader) (out []string) {
 		for q := range r.RecordedQuestions("north", 0, math.MaxInt64) {
@@ -114,7 +114,7 @@ func TestImportQuestionsRejectsFile(t *testing.T) {
 		"3 February":     "Date,Time\n3/2/2026,9:00\n",
 	} {
 		f := &File{Import: desk.Import{At: desktest.Start}, Body: strings.NewReader(text)}
-		_, err := newQuestionDesk(t).Read(t.Context(), desk.ImportedQuestions, f)
+		_, err := newQuestionDesk(t).Plan(t.Context(), desk.ImportedQuestions, f)
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("got %v, want an error with %q", err, want)
 		}
@@ -150,7 +150,7 @@ func FuzzQuestionFile(f *testing.F) {
 	f.Fuzz(func(t *testing.T, text string) {
 		d := &desk.Department{Fields: []desk.CustomField{desk.ReadScale()}}
 		file := newQuestionFile(&desk.Import{At: desktest.Start}, d, nil)
-		if file.read(strings.NewReader(text), sheet.Given{}) != nil {
+		if file.read(strings.NewReader(text), sheet.Overrides{}) != nil {
 			return
 		}
 

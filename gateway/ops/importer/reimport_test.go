@@ -21,7 +21,7 @@ import (
 
 // reimportDesk is a desk on which an admin imports, as the CLI does, and a lead edits.
 type reimportDesk struct {
-	*Desk
+	*Importer
 	t     rapid.TB
 	store *desktest.Store
 
@@ -34,7 +34,7 @@ type reimportDesk struct {
 
 func newReimportDesk(t rapid.TB, level uint64) *reimportDesk {
 	s := desktest.NewStoreAt(level)
-	d := &reimportDesk{t: t, store: s, Desk: &Desk{Store: s, Actor: desk.Actor{Kind: desk.AdminKind}, Patrons: &fakePatrons{}}}
+	d := &reimportDesk{t: t, store: s, Importer: &Importer{Store: s, Actor: desk.Actor{Kind: desk.AdminKind}, Patrons: &fakePatrons{}}}
 	d.Do = func(ctx context.Context, c desk.Command) (desk.Result, error) {
 		return s.Do(ctx, desk.Request{Actor: d.Actor, Command: c})
 	}
@@ -68,7 +68,7 @@ func (d *reimportDesk) plan(kind desk.ImportKind, text string) *Plan {
 	}
 	i.DayFirst = d.dayFirst
 	i.MonthFirst = d.monthFirst
-	p, err := d.Read(context.Background(), kind, &File{Import: i, Body: strings.NewReader(text)})
+	p, err := d.Plan(context.Background(), kind, &File{Import: i, Body: strings.NewReader(text)})
 	d.check(err)
 	return p
 }
@@ -77,7 +77,7 @@ func (d *reimportDesk) importFile(kind desk.ImportKind, text string) *Plan {
 	d.t.Helper()
 	ctx := context.Background()
 	p := d.plan(kind, text)
-	d.check(p.Apply(ctx, d.Desk, func(int, int) {}))
+	d.check(p.Apply(ctx, d.Importer, func(int, int) {}))
 	d.check(NewWorker(d.store, &singleBlob{text: text}, "n0", slog.New(slog.DiscardHandler)).processPending(ctx))
 	d.check(d.store.Advance(time.Minute))
 	return p

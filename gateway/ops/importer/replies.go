@@ -13,7 +13,7 @@ import (
 )
 
 // planReplies plans an import of saved replies, matching the owner's existing replies by name.
-func planReplies(ctx context.Context, d *Desk, f *File) (*Plan, error) {
+func planReplies(ctx context.Context, d *Importer, f *File) (*Plan, error) {
 	t, err := savedreplyfile.Read(f.Body, columnOverrides(&f.Import))
 	p := &Plan{Report: t.Report}
 	if err != nil {

@@ -13,7 +13,7 @@ import (
 )
 
 // planStaff plans adding the new staff members in a file. Existing accounts are not changed.
-func planStaff(ctx context.Context, d *Desk, f *File) (*Plan, error) {
+func planStaff(ctx context.Context, d *Importer, f *File) (*Plan, error) {
 	p := &Plan{describe: func(p *Plan) string {
 		return fmt.Sprintf("%s new, %d existing.", wording.CountPlain(p.New, "person"), p.Same)
 	}}
@@ -22,7 +22,7 @@ func planStaff(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 
 	return p, d.view(ctx, func(r desk.Reader) error {
 		t, err := stafffile.Read(f.Body, stafffile.Options{
-			Given:       columnOverrides(&f.Import),
+			Overrides:   columnOverrides(&f.Import),
 			Review:      f.Review,
 			Departments: r.DepartmentNames(),
 			Staff:       r.StaffList(),

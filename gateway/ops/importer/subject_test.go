@@ -45,7 +45,7 @@ func TestRowsImportedWithOneColumnAreNotDoubled(t *testing.T) {
 }
 
 func hasRemark(p *Plan, text string) bool {
-	return slices.ContainsFunc(p.Remarks, func(r sheet.Remark) bool { return strings.Contains(r.Text, text) })
+	return slices.ContainsFunc(p.Remarks, func(r sheet.Warning) bool { return strings.Contains(r.Text, text) })
 }
 
 func TestImportersWarnOfDiscardedCells(t *testing.T) {

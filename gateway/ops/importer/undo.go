@@ -51,7 +51,7 @@ func Undoable(r desk.Reader, kind desk.ImportKind, now desk.Time) (out []Applied
 
 // Undo reverts an import and returns a summary for the user. Chats and tickets are removed later by
 // the Worker. It fails with NotFound if the import was already undone or is more than a day old.
-func (d *Desk) Undo(ctx context.Context, kind desk.ImportKind, x AppliedImport) (summary string, err error) {
+func (d *Importer) Undo(ctx context.Context, kind desk.ImportKind, x AppliedImport) (summary string, err error) {
 	if err := d.repeat(ctx, KindOf(kind).undo(x.ID)); err != nil {
 		return "", err
 	}
@@ -84,7 +84,7 @@ func (d *Desk) Undo(ctx context.Context, kind desk.ImportKind, x AppliedImport) 
 }
 
 // repeat commits c until its reply indicates that no work remains.
-func (d *Desk) repeat(ctx context.Context, c desk.Command) error {
+func (d *Importer) repeat(ctx context.Context, c desk.Command) error {
 	for {
 		result, err := d.Do(ctx, c)
 		if err != nil || result.Value == "" {

@@ -16,13 +16,13 @@ import (
 
 // Worker runs and undoes imports of chats and tickets, driven by the state of desk.Import records.
 type Worker struct {
-	desk *Desk // acts as the node
+	desk *Importer // acts as the node
 	log  *slog.Logger
 }
 
 // NewWorker returns the worker of a node.
 func NewWorker(store desk.Store, files desk.Blobs, node string, log *slog.Logger) *Worker {
-	d := &Desk{Store: store, Actor: desk.NodeActor(node), Files: files}
+	d := &Importer{Store: store, Actor: desk.NodeActor(node), Files: files}
 	d.Do = func(ctx context.Context, c desk.Command) (desk.Result, error) {
 		return store.Do(ctx, desk.Request{Actor: d.Actor, Command: c})
 	}

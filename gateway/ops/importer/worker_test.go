@@ -164,8 +164,8 @@ func TestUnreadableFileFailsImport(t *testing.T) {
 }
 
 func TestImportWithoutDepartmentSaysHowToAddOne(t *testing.T) {
-	d := &Desk{Store: desktest.NewCurrentStore(), Actor: desk.NodeActor("n0")}
-	_, err := d.Read(t.Context(), desk.ImportedChats, &File{Body: strings.NewReader("Date,Question\n2026-01-05,Maps?\n")})
+	d := &Importer{Store: desktest.NewCurrentStore(), Actor: desk.NodeActor("n0")}
+	_, err := d.Plan(t.Context(), desk.ImportedChats, &File{Body: strings.NewReader("Date,Question\n2026-01-05,Maps?\n")})
 	if want := "refdesk dept add"; err == nil || !strings.Contains(err.Error(), want) {
 		t.Errorf("got %v, want an error with %q", err, want)
 	}
@@ -189,8 +189,8 @@ func TestTicketPreview(t *testing.T) {
 	}
 
 	const text = "Created,Subject,Status,Requestors,Owner\n2026-01-05 00:30,Atlas,open,\"ida@patron.test, bo@patron.test\",ana\n"
-	d := &Desk{Store: s, Actor: desk.NodeActor("n0")}
-	p, err := d.Read(t.Context(), desk.ImportedChats, &File{Body: strings.NewReader(text), Import: desk.Import{At: desk.TimeOf(time.Now())}})
+	d := &Importer{Store: s, Actor: desk.NodeActor("n0")}
+	p, err := d.Plan(t.Context(), desk.ImportedChats, &File{Body: strings.NewReader(text), Import: desk.Import{At: desk.TimeOf(time.Now())}})
 	if err != nil {
 		t.Fatal(err)
 	}

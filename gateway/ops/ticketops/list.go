@@ -127,7 +127,7 @@ func measureWaits(rd desk.Reader, rows []Row, now desk.Time) error {
 	for id, rows := range byDepartment {
 		d := readDepartment(rd, id)
 		oldest := slices.MinFunc(rows, func(a, b *Row) int { return cmp.Compare(a.Since(), b.Since()) })
-		open, err := rota.OpenTimeUntil(now.Std(), d, rota.SpecialOf(rd, id), oldest.Since().Std())
+		open, err := rota.OpenTimeUntil(now.Std(), d, rota.SpecialHoursOf(rd, id), oldest.Since().Std())
 		if err != nil {
 			return err
 		}

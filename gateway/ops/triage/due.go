@@ -19,7 +19,7 @@ func ReplyDue(r desk.Reader, t *desk.Ticket) (desk.Time, error) {
 		return 0, desk.IgnoreHidden(err)
 	}
 
-	due, err := rota.ReplyDue(*d, rota.SpecialOf(r, d.ID), t.Since())
+	due, err := rota.ReplyDue(*d, rota.SpecialHoursOf(r, d.ID), t.Since())
 	if err != nil || due.IsZero() {
 		return 0, err
 	}

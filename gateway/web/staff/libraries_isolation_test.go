@@ -270,7 +270,7 @@ func TestTenantIsolation(t *testing.T) {
 		for side, account := range []string{"nora", "sue", "emil"} {
 			t.Run(cells[0]+"/"+account, func(t *testing.T) {
 				if cells[0] != "transferred" {
-					testenv.Long(t)
+					testenv.SkipIfShort(t)
 				}
 				t.Parallel()
 				c := newConsortium(t)

@@ -88,7 +88,7 @@ func TestLibraryExport(t *testing.T) {
 	other := stafftest.NewLibrary(t)
 	admin := desk.Actor{Kind: desk.AdminKind}
 	other.DoAsAdmin(&desk.SetDepartment{Department: desk.Department{ID: "north", Name: "North desk"}})
-	d := &importer.Desk{
+	d := &importer.Importer{
 		Store: other.Store,
 		Actor: admin,
 		Do: func(ctx context.Context, x desk.Command) (desk.Result, error) {
@@ -107,7 +107,7 @@ func TestLibraryExport(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		plan, err := d.Read(t.Context(), want.kind, &importer.File{Body: f, Import: desk.Import{Name: name, At: c.Store.Now()}})
+		plan, err := d.Plan(t.Context(), want.kind, &importer.File{Body: f, Import: desk.Import{Name: name, At: c.Store.Now()}})
 		if err != nil || len(plan.Rows) != want.rows || plan.Skipped > 0 {
 			t.Errorf("reimporting %s: got %+v, %v; want every row", name, plan, err)
 		}

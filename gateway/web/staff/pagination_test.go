@@ -59,7 +59,7 @@ func (c countedSource) Scan(t desk.Table, r desk.Range) iter.Seq2[string, []byte
 // Long lists show at most 50 rows per page and read a bounded number of records. Paging reaches each
 // row once and also works backwards.
 func TestLongListsArePaginated(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	store := &counted{}
 	l := stafftest.NewLibrary(t, func(_ *session.Config, d *staff.Deps) {
 		store.Store, _ = d.Store.(*desktest.Store)

@@ -91,7 +91,7 @@ func TestScriptFindsTheSameLinks(t *testing.T) {
 		_, err = os.Stat("node_modules/typescript")
 	}
 	if err != nil {
-		testenv.Missing(t, "links.ts is not tested: install Node.js, then run npm ci in gateway/web/ui")
+		testenv.SkipMissing(t, "links.ts is not tested: install Node.js, then run npm ci in gateway/web/ui")
 	}
 
 	trackInputs(t, "src/shared/links.ts")

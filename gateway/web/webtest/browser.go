@@ -135,7 +135,7 @@ func startTab(t testing.TB, backForwardCache bool) *Browser {
 	}
 
 	if path == "" {
-		testenv.Missing(t, "chromium is not installed")
+		testenv.SkipMissing(t, "chromium is not installed")
 	}
 
 	b := &Browser{t: t}
@@ -386,7 +386,7 @@ func Axe(t testing.TB) string {
 
 	axe, err := os.ReadFile(filepath.Join(Root(t), "gateway/web/ui/node_modules/axe-core/axe.min.js"))
 	if err != nil {
-		testenv.Missing(t, "axe-core is not installed: npm ci in gateway/web/ui")
+		testenv.SkipMissing(t, "axe-core is not installed: npm ci in gateway/web/ui")
 	}
 	return string(axe)
 }

@@ -47,7 +47,7 @@ func StartFirefox(t testing.TB) *Firefox {
 
 	path, err := exec.LookPath("firefox-esr")
 	if err != nil {
-		testenv.Missing(t, "firefox-esr is not installed")
+		testenv.SkipMissing(t, "firefox-esr is not installed")
 	}
 
 	profile := t.TempDir()

@@ -33,7 +33,7 @@ func StartWebKit(t testing.TB) *WebKit {
 	testenv.NeedRealClock(t)
 	for _, program := range []string{"WebKitWebDriver", "Xvfb"} {
 		if _, err := exec.LookPath(program); err != nil {
-			testenv.Missing(t, program+" is not installed")
+			testenv.SkipMissing(t, program+" is not installed")
 		}
 	}
 

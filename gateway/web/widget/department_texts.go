@@ -26,7 +26,7 @@ func holidayName(rd desk.Reader, d *desk.Department, state desk.DepartmentState,
 		return ""
 	}
 
-	special := rota.ScheduleOn(*d, rota.SpecialOf(rd, d.ID), rota.Today(*d, now.Std())).Special
+	special := rota.ScheduleOn(*d, rota.SpecialHoursOf(rd, d.ID), rota.Today(*d, now.Std())).Special
 	if special == nil || len(special.Hours) > 0 {
 		return ""
 	}

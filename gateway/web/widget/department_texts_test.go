@@ -86,7 +86,7 @@ func asURLEncoded(r *http.Request) { r.Header.Set("Content-Type", "application/x
 
 func TestHolidayNamesNeedConsent(t *testing.T) {
 	h := newTestDesk(t, options{})
-	h.changeReference(func(d *desk.Department) { d.Hours = rota.Always() })
+	h.changeReference(func(d *desk.Department) { d.Hours = rota.AlwaysOpen() })
 	setDays := func(text string) { h.mustAdmin(&desk.SetSpecialHours{Department: "reference", Text: text}) }
 	paths := []string{"/faq", "/form/reference", "/chat/reference", apiPath + "/departments"}
 	assertNamed := func(want bool) {
@@ -116,7 +116,7 @@ func TestBrowserHolidayNameFollowsConsent(t *testing.T) {
 	t.Parallel()
 	b := newBrowser(t)
 	h := newTestDesk(t, options{})
-	h.changeReference(func(d *desk.Department) { d.Hours = rota.Always() })
+	h.changeReference(func(d *desk.Department) { d.Hours = rota.AlwaysOpen() })
 	h.mustAdmin(
 		&desk.SetSpecialHours{Department: "reference", Text: "1 Jan - 31 Dec Stocktaking"},
 		&desk.SetCalendar{Calendar: desk.Calendar{Department: "reference"}},

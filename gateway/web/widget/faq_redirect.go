@@ -48,7 +48,7 @@ func (s *Service) redirectOldFAQ(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	if !faqfile.HadName(current, name) {
+	if !faqfile.HadOldName(current, name) {
 		return notFound
 	}
 

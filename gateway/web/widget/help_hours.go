@@ -21,7 +21,7 @@ type chatHours struct {
 	frame      ui.Frame
 	language   *locale.Language
 	department *desk.Department
-	special    []rota.Special
+	special    []rota.SpecialHours
 	now        time.Time // in the department's zone
 }
 

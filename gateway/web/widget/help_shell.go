@@ -59,7 +59,7 @@ func (s *Service) askPanel(rd desk.Reader, f ui.Frame, v departmentView) (ui.Ask
 	}
 
 	now := s.cfg.Now().In(rota.Zone(d))
-	special := rota.SpecialOf(rd, d.ID)
+	special := rota.SpecialHoursOf(rd, d.ID)
 	panel := ui.AskPanel{
 		Department: d.ID,
 		Heading:    f.T["faq.ask"],

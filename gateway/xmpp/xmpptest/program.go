@@ -24,7 +24,7 @@ func requireInstalled(tb testing.TB, name string, installed bool) {
 	testenv.Integration(tb)
 	testenv.NeedRealClock(tb)
 	if !installed {
-		testenv.Missing(tb, name+" is not installed")
+		testenv.SkipMissing(tb, name+" is not installed")
 	}
 }
 

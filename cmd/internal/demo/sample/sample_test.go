@@ -53,7 +53,7 @@ func TestHistoryAtAnyTime(t *testing.T) {
 			days := map[desk.Day]bool{}
 			scannerLastSpring := false
 			for _, row := range slices.Concat(parseRows(t, Chats, now), parseRows(t, Tickets, now), parseRows(t, ClosedTickets, now)) {
-				sent, err := rota.ParseMoment(row["date"], rota.Unsure, time.UTC)
+				sent, err := rota.ParseTimestamp(row["date"], rota.UnknownOrder, time.UTC)
 				if err != nil || sent.After(now) {
 					t.Fatalf("date %q: got %v, %v, want a time before %v", row["date"], sent, err, now)
 				}

@@ -59,7 +59,7 @@ type Server struct {
 	Reload      func(context.Context) (Reloaded, error)
 	ReloadModel func() error // see search.Model.Reload
 
-	PictureClient *http.Client // see importer.Desk.Web
+	PictureClient *http.Client // see importer.Importer.Web
 
 	jobs    jobs.Registry
 	uploads uploadSet

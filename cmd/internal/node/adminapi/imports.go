@@ -28,7 +28,7 @@ type ImportArgs struct {
 	Name       string
 	Kind       desk.ImportKind
 	Holds      desk.ImportKind // chats or tickets; empty to detect
-	Columns    sheet.Given
+	Columns    sheet.Overrides
 	Department string // fallback for chats and tickets; empty for the default department
 	Library    string // for patrons; empty for the whole desk
 	DayFirst   bool
@@ -54,7 +54,7 @@ type ImportResult struct {
 }
 
 // ImportNames returns the columns that an import of the given kind recognizes.
-func ImportNames(kind desk.ImportKind) sheet.Names { return importer.KindOf(kind).Names }
+func ImportNames(kind desk.ImportKind) sheet.Headings { return importer.KindOf(kind).Names }
 
 // MaxImportSize returns the file size limit in bytes for a kind of import.
 func MaxImportSize(kind desk.ImportKind) int64 { return importer.KindOf(kind).MaxFile }
@@ -65,7 +65,7 @@ func CheckImportSize(kind desk.ImportKind, size int64) error {
 	if kind == desk.ImportedPatrons { // each import replaces the directory
 		advice = "remove unneeded columns"
 	}
-	return sheet.Kind{Bytes: MaxImportSize(kind), Large: advice}.CheckSize(size)
+	return sheet.TableKind{Bytes: MaxImportSize(kind), Large: advice}.CheckSize(size)
 }
 
 // file returns the data as a file to import.
@@ -141,7 +141,7 @@ func (s *Server) importFile(ctx context.Context, a ImportArgs, report jobs.Repor
 		}
 	}
 
-	p, err := d.Read(ctx, a.Kind, f)
+	p, err := d.Plan(ctx, a.Kind, f)
 	if _, ok := errors.AsType[*rota.AmbiguousDates](err); ok {
 		err = fmt.Errorf("%w; specify --dates day or --dates month", err)
 	}
@@ -164,7 +164,7 @@ func (s *Server) importFile(ctx context.Context, a ImportArgs, report jobs.Repor
 
 	report("import it", 0, 0)
 	err = p.Apply(ctx, d, func(done, of int) { report("import it", done, of) })
-	if errors.Is(err, sheet.ErrOpenDoubts) && a.Explain {
+	if errors.Is(err, sheet.ErrOpenQuestions) && a.Explain {
 		r = importResult(p)
 		r.Problem = err.Error()
 		return r, nil
@@ -195,8 +195,8 @@ func noteOverwrites(p *importer.Plan) {
 }
 
 // importDesk returns an import target that acts as the local admin.
-func (s *Server) importDesk() *importer.Desk {
-	return &importer.Desk{
+func (s *Server) importDesk() *importer.Importer {
+	return &importer.Importer{
 		Store:   s.Store,
 		Actor:   replica.Admin(),
 		Do:      s.manager().Do,
@@ -260,7 +260,7 @@ func Import(
 	err = uploadFile(ctx, dir, a.Upload, file, report)
 	// A dry run for patrons works without a node, and treats every patron as new.
 	if errors.Is(err, ctl.ErrNotRunning) && a.Try && a.Kind == desk.ImportedPatrons {
-		p, err := (&importer.Desk{}).Read(ctx, a.Kind, a.file(bytes.Clone(file)))
+		p, err := (&importer.Importer{}).Plan(ctx, a.Kind, a.file(bytes.Clone(file)))
 		return importResult(p), err
 	}
 	if err != nil {
@@ -271,8 +271,8 @@ func Import(
 	r, err = jobs.Run[ImportResult](ctx, dir, "import", a, report)
 	switch r.Problem {
 	case "":
-	case sheet.ErrOpenDoubts.Error():
-		err = sheet.ErrOpenDoubts
+	case sheet.ErrOpenQuestions.Error():
+		err = sheet.ErrOpenQuestions
 	default:
 		err = errors.New(r.Problem)
 	}

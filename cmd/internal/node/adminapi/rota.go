@@ -21,7 +21,7 @@ type RotaResult struct {
 	Department desk.Department
 	Rota       desk.Rota
 	Staff      []*desk.Staff
-	Special    []rota.Special
+	Special    []rota.SpecialHours
 }
 
 // getRota returns the rota of a department.
@@ -44,7 +44,7 @@ func (s *Server) getRota(ctx context.Context, a RotaArgs) (out RotaResult, err e
 		if err != nil {
 			return err
 		}
-		out = RotaResult{Department: *d, Rota: *all, Staff: r.StaffList(), Special: rota.SpecialOf(r, d.ID)}
+		out = RotaResult{Department: *d, Rota: *all, Staff: r.StaffList(), Special: rota.SpecialHoursOf(r, d.ID)}
 		return nil
 	})
 
@@ -66,7 +66,7 @@ func (s *Server) setRota(ctx context.Context, a RotaSetArgs) (any, error) {
 }
 
 // tryRota previews a rota without changing anything.
-func (s *Server) tryRota(r desk.Reader, a RotaSetArgs) (out rota.Outlook, err error) {
+func (s *Server) tryRota(r desk.Reader, a RotaSetArgs) (out rota.DutyPreview, err error) {
 	x, err := rotaCommand(a)
 	if err != nil {
 		return out, err

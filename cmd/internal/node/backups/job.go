@@ -123,7 +123,7 @@ func checkSpace(dir, dataDir string, size, reserve uint64) error {
 		size = uint64(info.Size())
 	}
 
-	free, err := disk.Free(dir)
+	free, err := disk.FreeSpace(dir)
 	if err != nil {
 		return err
 	}

@@ -26,7 +26,7 @@ type Keeper struct {
 }
 
 // Set validates and stores the CA. It implements the "authority set" command.
-func (k *Keeper) Set(ctx context.Context, a Pair) (any, error) {
+func (k *Keeper) Set(ctx context.Context, a KeyPair) (any, error) {
 	if _, err := peer.LoadCA(a); err != nil {
 		return nil, err
 	}
@@ -36,7 +36,7 @@ func (k *Keeper) Set(ctx context.Context, a Pair) (any, error) {
 const caPurpose = "refdesk node authority"
 
 // sealCommand returns the command that stores the CA with its private key encrypted.
-func sealCommand(key []byte, a Pair) *desk.SetCA {
+func sealCommand(key []byte, a KeyPair) *desk.SetCA {
 	return &desk.SetCA{Cert: a.Cert, Key: keyring.NewCipher(key, caPurpose).Seal(nil, nil, a.Key, a.Cert)}
 }
 
@@ -89,13 +89,13 @@ func unseal(key, cert, sealed []byte) (*peer.CA, error) {
 	if err != nil {
 		return nil, errors.New("the cluster CA key can't be decrypted: desk.key belongs to another desk")
 	}
-	return peer.LoadCA(peer.Pair{Cert: cert, Key: plaintext})
+	return peer.LoadCA(peer.KeyPair{Cert: cert, Key: plaintext})
 }
 
 // CA is a desk's own CA. Pair is a certificate and its private key, both PEM-encoded.
 type (
-	CA   = peer.CA
-	Pair = peer.Pair
+	CA      = peer.CA
+	KeyPair = peer.KeyPair
 )
 
 // These functions are re-exported for setup and the demo, which may not import

@@ -96,7 +96,7 @@ func configuredIdentity(c config.Cluster, deskCA bool) (*peer.Identity, error) {
 		files[i] = data
 	}
 
-	pair := peer.Pair{Cert: files[1], Key: files[2]}
+	pair := peer.KeyPair{Cert: files[1], Key: files[2]}
 	if deskCA {
 		return peer.NewDeskIdentity(c.ID, files[0], pair)
 	}

@@ -70,7 +70,7 @@ func (r *Result) addDigests(digests []consensus.NodeDigest) {
 			r.addFinding("%s did not report its digest; verify again when it is up", w.ID)
 		}
 	}
-	for _, id := range consensus.Differing(digests) {
+	for _, id := range consensus.DivergedNodes(digests) {
 		r.addFinding("%s has different records from %s", id, digests[0].ID)
 	}
 }

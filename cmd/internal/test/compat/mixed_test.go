@@ -58,7 +58,7 @@ func TestEveryReleasedCommandIsGenerated(t *testing.T) {
 		t.Fatalf("level of the last release: got %d, want %d; update Releases", level, desk.Level-1)
 	}
 
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 
 	// TestGolden in package desk keeps this list of released commands complete.
 	golden, err := os.ReadFile(repository + "/cluster/desk/testdata/commands.txt")

@@ -117,7 +117,7 @@ func flagsFit(chat *desk.Chat) bool {
 }
 
 func TestTimersAndFlagsFitTheirChats(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	timers := 0
 	for seed, log := range propertyLogs() {
 		s := newSimulation(0, desk.Level)

@@ -71,7 +71,7 @@ func storedReferences(t *testing.T, table desk.Table, data []byte) []reference {
 // TestReferencesHaveDepartureRules finds references in the records of random logs. Each needs a rule,
 // and disabling or archiving must not delete those that are to be skipped.
 func TestReferencesHaveDepartureRules(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	rules := map[string]string{}
 	kept := 0

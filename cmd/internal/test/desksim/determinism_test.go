@@ -59,7 +59,7 @@ func TestSameLogSameRecords(t *testing.T) {
 }
 
 func TestRepeatsChangeNothing(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	accepted := 0
 	for seed, log := range propertyLogs() {
 		state := desktest.NewMemory()
@@ -93,7 +93,7 @@ func TestRepeatsChangeNothing(t *testing.T) {
 }
 
 func TestRefusalsChangeNothing(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	refused := 0
 	for seed, log := range propertyLogs() {
 		rows := map[Row][]byte{}

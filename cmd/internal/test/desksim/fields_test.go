@@ -47,7 +47,7 @@ func (u fieldUse) unset() (names []string) {
 
 // TestNewFieldsAreSet reads histories, because Log also sets fields at random.
 func TestNewFieldsAreSet(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 
 	use := fieldUse{

@@ -140,7 +140,7 @@ var plantedBugs = map[string]func(*simulation, desk.Command) desk.Command{
 }
 
 func TestPlantedBugs(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	const maxShrunkSteps = 12
 
 	for name := range promises {

@@ -97,7 +97,7 @@ func requireGenerators(t *testing.T) {
 func TestEverythingIsReached(t *testing.T) {
 	t.Parallel()
 	requireGenerators(t)
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 
 	missing := slices.AppendSeq(commandNames(), maps.Keys(promises))
 	attempts := map[string]Entry{}

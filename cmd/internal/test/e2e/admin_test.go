@@ -23,7 +23,7 @@ import (
 
 // The CLI manages departments, settings, staff, webhooks and FAQs on a running desk.
 func TestAdministration(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	r := start(t, 1)
 	data := filepath.Join(r.Dir, "n0", "data")

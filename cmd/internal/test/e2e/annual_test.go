@@ -11,7 +11,7 @@ import (
 )
 
 func TestAnnualSummaryAfterMigration(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	r := start(t, 1)
 	lena := newWebClient(t)

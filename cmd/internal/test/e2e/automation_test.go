@@ -99,7 +99,7 @@ func (d scriptedDesk) snapshot() string {
 }
 
 func TestProvisioning(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	d := newScriptedDesk(t)
 	d.assertRun("status --json", 1, `"running":false`)
 	d.provision()

@@ -21,7 +21,7 @@ import (
 // A backup taken under load restores to a working desk with every message acknowledged before the
 // backup began. Both desks pass `refdesk verify`.
 func TestBackupRestoreVerify(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	r := start(t, 3)
 	l := startLoad(t, r)

@@ -39,7 +39,7 @@ pia,Pia Kern,pia@u.example,operator
 
 // The fake provider must pass the same scenario as Keycloak.
 func TestCampusSignInWithFakeProvider(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	provider := signontest.StartCampus(t, campusUsers)
 	newCampusDesk(t).goLive(provider.Issuer, provider.SetGroup)

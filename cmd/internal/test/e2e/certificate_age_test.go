@@ -18,7 +18,7 @@ import (
 // The desk's CA ended a year ago, and its nodes' certificates end while they run. Both have the
 // lifetimes that every release gave them: ten and five years.
 func TestClusterOutlivesItsCertificates(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	ca, err := clusterca.NewCA("old desk", time.Now().AddDate(-11, 0, 0))
 	if err != nil {
@@ -87,7 +87,7 @@ func (r *runningDemo) restartWithExpiringCertificates(ca *clusterca.CA) time.Tim
 		end := time.Now().UTC().Add(validity).Truncate(time.Second) // as in the certificate
 		for i, n := range r.Nodes {
 			path := filepath.Join(filepath.Dir(r.data(i)), "aged")
-			savePair(r.t, path, func() (clusterca.Pair, error) { return ca.Node(n.ID, end.AddDate(-5, 0, 0)) })
+			savePair(r.t, path, func() (clusterca.KeyPair, error) { return ca.Node(n.ID, end.AddDate(-5, 0, 0)) })
 			useNodeCertificate(r.t, n.Start[3], path)
 			r.serve(i)
 		}
@@ -115,7 +115,7 @@ func useNodeCertificate(t testing.TB, file, path string) {
 }
 
 // savePair writes a certificate and its key to path, with the extensions .pem and .key.
-func savePair(t testing.TB, path string, issue func() (clusterca.Pair, error)) {
+func savePair(t testing.TB, path string, issue func() (clusterca.KeyPair, error)) {
 	t.Helper()
 	pair, err := issue()
 	err = errors.Join(err, os.WriteFile(path+".pem", pair.Cert, 0o600), os.WriteFile(path+".key", pair.Key, 0o600))

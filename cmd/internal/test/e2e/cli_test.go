@@ -54,7 +54,7 @@ func sentence(stderr string) string {
 }
 
 func TestCLIErrorsAreOneSentence(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	taken, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -112,7 +112,7 @@ func TestCLIErrorsAreOneSentence(t *testing.T) {
 }
 
 func TestEveryCommandHasHelp(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	for _, args := range [][]string{{"-h"}, {"demo", "-h"}, {"serve", "-h"}, {"check", "-h"}, {"staff", "-h"}, {"dept", "-h"}, {"faq", "-h"}, {"rota", "-h"}, {"patrons", "-h"}, {"backup", "-h"}, {"restore", "-h"}, {"verify", "-h"}, {"version", "-h"}} {
 		if code, stdout, stderr := refdesk(t, args...); code != 0 || stdout == "" || stderr != "" {
@@ -126,7 +126,7 @@ func TestEveryCommandHasHelp(t *testing.T) {
 
 // The demo locks its directory while it runs, and reuses its accounts after a restart.
 func TestDirectoryIsKept(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	r := start(t, 1)
 	first := r.desk
@@ -151,7 +151,7 @@ func TestDirectoryIsKept(t *testing.T) {
 }
 
 func TestDamagedDataIsRefused(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	r := start(t, 1)
 	r.stop()

@@ -58,7 +58,7 @@ func TestDemoSaysWhatToType(t *testing.T) {
 }
 
 func TestDemoStatusAsksAnotherNode(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	r := start(t, 3)
 	r.kill(0)

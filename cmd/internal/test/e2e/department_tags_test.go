@@ -12,7 +12,7 @@ import (
 )
 
 func TestDepartmentRequiresTagOnceItHasTags(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	r := start(t, 1)
 

@@ -16,7 +16,7 @@ import (
 // Two imported tickets are merged and get a note and a forward. One patron is then exported and erased,
 // and their changed row is imported again.
 func TestErasureAfterMergeAndImport(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	r := start(t, 1)
 	lena := newWebClient(t)
@@ -79,7 +79,7 @@ func TestErasureAfterMergeAndImport(t *testing.T) {
 }
 
 func TestErasureNamesWhatItKeeps(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	r := start(t, 1)
 	lena := newWebClient(t)

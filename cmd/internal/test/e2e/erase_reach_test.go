@@ -25,7 +25,7 @@ type erasureDesk struct {
 }
 
 func startErasureDesk(t *testing.T) erasureDesk {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	d := erasureDesk{start(t, 1), t, newWebClient(t)}
 	d.run(0, "", "staff", "set", "lena", "--role", "admin")

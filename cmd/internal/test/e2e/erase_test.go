@@ -19,7 +19,7 @@ import (
 // Erasure removes a patron's chat, email and attachment from every node's disk, including a node that
 // was down at the time.
 func TestErasedPersonIsOnNoDisk(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	const word = "xylophonist"
 	r := start(t, 3)
@@ -89,7 +89,7 @@ func TestErasedPersonIsOnNoDisk(t *testing.T) {
 
 // A rejected question exists only in the Raft log. Erasure must remove it from there too.
 func TestRefusedQuestionCanBeErased(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	const address = "eve.glockenspieler@patron.test"
 	r := start(t, 1)

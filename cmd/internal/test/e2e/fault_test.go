@@ -93,7 +93,7 @@ func selected(f fault, words string) (selection, bool) {
 // TestFaults injects faults into real nodes and checks that no acknowledged write is lost or
 // duplicated and nothing stays stuck. `make faults` runs the full set.
 func TestFaults(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	words := os.Getenv("REFDESK_FAULTS")
 	together := func(t *testing.T) { // where figures count, one after the other
 		if words == "" {

@@ -149,7 +149,7 @@ func (s *webClient) upload(r *runningDemo, address, token, id, name string, cont
 func TestFilesOnOneNode(t *testing.T) { files(t, 1) }
 
 func TestFilesOnThreeNodes(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	files(t, 3)
 }
 

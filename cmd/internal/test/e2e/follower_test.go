@@ -63,7 +63,7 @@ func appendUncommitted(t *testing.T, dir string, count uint64) {
 }
 
 func TestOldLeaderReturnsAfterErasure(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	g := newRig(t, 3, binary(t), false, nil)
 	const address = "ada@patron.test"
@@ -93,7 +93,7 @@ func TestOldLeaderReturnsAfterErasure(t *testing.T) {
 }
 
 func TestLaggingFollowerDoesNotDenyNewChat(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	g := newRig(t, 3, binary(t), false, nil)
 	follower := g.follower(0)

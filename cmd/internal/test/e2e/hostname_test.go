@@ -39,7 +39,7 @@ func (g *rig) waitHostStatus(i int, host string, status int) {
 }
 
 func TestEveryNodeServesTheDesksHostname(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	g := &rig{t: t, program: binary(t), client: &http.Client{Timeout: attempt}}
 	root := t.TempDir()

@@ -42,7 +42,7 @@ func TestImage(t *testing.T) {
 	}
 	for _, program := range []string{"buildah", "docker-compose"} {
 		if _, err := exec.LookPath(program); err != nil {
-			testenv.Missing(t, "there is no "+program)
+			testenv.SkipMissing(t, "there is no "+program)
 		}
 	}
 	requireCapabilities(t, "netns")

@@ -17,7 +17,7 @@ import (
 
 // A script is refused while a file is in doubt. "1 new" and "2 new" show that a refusal stored nothing.
 func TestScriptedImportsInDoubt(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 
 	const (

@@ -16,7 +16,7 @@ import (
 )
 
 func TestImportLayouts(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 
 	const subjects = "Date,Subject,Status,Resolution\n2020-03-16,Atlas,Closed,Sent them to the map room.\n"

@@ -12,7 +12,7 @@ import (
 )
 
 func TestStrictImport(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	r := start(t, 1)
 	file := filepath.Join(t.TempDir(), "rota.csv")

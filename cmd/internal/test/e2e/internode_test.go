@@ -109,7 +109,7 @@ func talkInRoom(t *testing.T, room string, ana, ben *xmpptest.Slixmpp) {
 
 // A patron's typing indicator reaches staff on another node without adding to the chat's history.
 func TestTypingPassesBetweenNodes(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	r := start(t, 3)
 	ana := newWriter(t, r.desk, "ana", "", 2)

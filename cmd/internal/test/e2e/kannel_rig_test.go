@@ -62,7 +62,7 @@ func newKannel(t *testing.T) *kannel {
 	testenv.Integration(t)
 	testenv.NeedRealClock(t)
 	if _, err := os.Stat("/usr/sbin/bearerbox"); err != nil {
-		testenv.Missing(t, "kannel is not installed")
+		testenv.SkipMissing(t, "kannel is not installed")
 	}
 	return &kannel{t: t, port: testenv.Ports(t, 4)}
 }

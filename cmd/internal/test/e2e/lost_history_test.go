@@ -43,7 +43,7 @@ func (g *mailRig) assertLostTokensFail(lost *mail.Message, strangers string) {
 }
 
 func TestRecoveryReusesNoTokens(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	g := newMailRig(t, 3, binary(t))
 	kept := g.ask(0, "kept")
@@ -74,7 +74,7 @@ func TestRecoveryReusesNoTokens(t *testing.T) {
 }
 
 func TestRestoringTwiceReusesNoTokens(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	g := newMailRig(t, 1, binary(t))
 	kept := g.ask(0, "kept")

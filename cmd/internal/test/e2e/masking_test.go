@@ -58,7 +58,7 @@ func TestCardMaskingInChat(t *testing.T) {
 }
 
 func TestCardMaskingInEmail(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	r := start(t, 1)
 	message := "From: kim@patron.test\r\nTo: help@localhost\r\nSubject: Fine\r\nMessage-ID: <1@patron.test>\r\n\r\n" +
@@ -74,7 +74,7 @@ func TestCardMaskingInEmail(t *testing.T) {
 }
 
 func TestImportMaskingAndErasure(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	const heading = "Chat ID,Name,Answerer,Timestamp,Initial Question,Transcript\n"
 	r := start(t, 1)

@@ -156,7 +156,7 @@ func (r *runningDemo) voters(i int, want ...string) {
 
 // The CLI grows a cluster from one node to three and shrinks it again under load.
 func TestMembershipOneThreeOne(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	r := startGrowable(t)
 	l := startLoad(t, r)

@@ -53,7 +53,7 @@ func (r *runningDemo) logged(i int, text string) func() error {
 // Status and metrics report scheduled backups. A lost quorum also shows in /readyz, the log and
 // alerts, and its recovery is announced.
 func TestMonitoring(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	backups := t.TempDir()
 	hook, told := alertHook(t)
@@ -193,7 +193,7 @@ func TestPrometheusConfigIsValid(t *testing.T) {
 
 	promtool, err := exec.LookPath("promtool")
 	if err != nil {
-		testenv.Missing(t, "promtool is missing: .ci/clients gets it")
+		testenv.SkipMissing(t, "promtool is missing: .ci/clients gets it")
 	}
 	dir := t.TempDir()
 	var queries strings.Builder

@@ -118,7 +118,7 @@ func (s *webClient) send(url, file string, content []byte, pairs ...string) (loc
 // A lead imports LibAnswers data during a live chat, searches it and undoes the import. `make proof`
 // uses 300 FAQs, 10,000 chats and 3,000 tickets.
 func TestMigration(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	faqs, chats, tickets := 30, 200, 60
 	if proof() {

@@ -23,7 +23,7 @@ func writePlainFile(t *testing.T, content string) string {
 }
 
 func TestPlainFilesAreImportedAndFound(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	r := start(t, 1)
 	lena := newWebClient(t)
@@ -66,7 +66,7 @@ func TestPlainFilesAreImportedAndFound(t *testing.T) {
 }
 
 func TestOversizedImportIsRefusedBeforeUpload(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	name := writePlainFile(t, "")
 	if err := os.Truncate(name, 139<<20); err != nil {
 		t.Fatal(err)

@@ -103,7 +103,7 @@ func servePushDNS(t *testing.T) {
 func requireProsody(t *testing.T) {
 	testenv.NeedRealClock(t)
 	if _, err := exec.LookPath("prosody"); err != nil {
-		testenv.Missing(t, "prosody is not installed")
+		testenv.SkipMissing(t, "prosody is not installed")
 	}
 }
 

@@ -16,7 +16,7 @@ import (
 // Rotating the key of three nodes under load loses no acknowledged message. Earlier backups need the
 // old key, later ones use the new key, and a new node can still join.
 func TestKeyRotation(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	r := start(t, 3, highLimitFlags()...)
 	l := startLoad(t, r)

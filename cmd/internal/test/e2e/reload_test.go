@@ -36,7 +36,7 @@ func (r *runningDemo) renew(i int) *x509.Certificate {
 	}
 	cert, err1 := os.ReadFile(r.CA)
 	key, err2 := os.ReadFile(strings.TrimSuffix(r.CA, "pem") + "key")
-	authority, err := clusterca.LoadCA(clusterca.Pair{Cert: cert, Key: key})
+	authority, err := clusterca.LoadCA(clusterca.KeyPair{Cert: cert, Key: key})
 	if err := errors.Join(err1, err2, err); err != nil {
 		r.t.Fatal(err)
 	}
@@ -83,7 +83,7 @@ func (r *runningDemo) hangUp(i int, old, replacement string) {
 // A node picks up a renewed certificate automatically and reloads its configuration on SIGHUP, without
 // dropping connections.
 func TestReloadWithoutDowntime(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	r := start(t, 1)
 	r.stop()

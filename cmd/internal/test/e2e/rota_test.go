@@ -67,7 +67,7 @@ func TestTheRotaRings(t *testing.T) {
 }
 
 func TestRotaImportKeepsOtherDatesAndRefusesDoubts(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	r := start(t, 1)
 	day := func(offset int) string { return time.Now().AddDate(0, 0, offset).Format(time.DateOnly) }

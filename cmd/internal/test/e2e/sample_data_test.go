@@ -22,7 +22,7 @@ import (
 var searchExample = regexp.MustCompile(`<li><a href="[^"]*"><code>(.*?)</code>`)
 
 func TestDemoSampleData(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	r := start(t, 3, "--sample-data")
 	if logs := r.logs(); strings.Contains(logs, "Could not add") {

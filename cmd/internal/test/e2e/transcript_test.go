@@ -24,7 +24,7 @@ var (
 // Transcript emails are deduplicated across nodes and limited to three per address per day. Their
 // links work on every node, until a request for another address replaces them.
 func TestTranscriptsByMail(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	r := start(t, 3)
 	phone := newWriter(t, r.desk, "ana", "1", 0)

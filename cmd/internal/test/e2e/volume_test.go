@@ -32,7 +32,7 @@ func assertExit(t *testing.T, wantCode int, want string, args ...string) {
 }
 
 func TestDeskOnDedicatedVolume(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	assertExit(t, 0, "Desk created", "init", newMountPoint(t))
 	assertExit(t, 0, "Desk created", "init", newMountPoint(t, ".refdesk-old-Ab12"))

@@ -67,7 +67,7 @@ func (x *told) missing(tickets []string) error {
 
 // A webhook receives every new ticket although the leader is killed. Redeliveries keep their ID.
 func TestWebhookSurvivesFailover(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	r := start(t, 3, "--set", `http.campus_networks=["127.0.0.0/8"]`) // which may ask as much as they like
 	x := &told{ids: map[string]map[string]bool{}}

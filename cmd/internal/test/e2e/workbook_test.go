@@ -16,7 +16,7 @@ import (
 
 // A small workbook that expands to a huge amount of text is rejected, and a normal one is imported.
 func TestWorkbookThatGrows(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	r := start(t, 1)
 	data := filepath.Join(r.Dir, r.Nodes[0].ID, "data")

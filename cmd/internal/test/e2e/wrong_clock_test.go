@@ -28,7 +28,7 @@ func (g *mailRig) assertServesPatrons(patron string) {
 }
 
 func TestDeskSurvivesWrongClock(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	const day = 24 * time.Hour
 	g := newMailRig(t, 1, new(variants).shifted(t))

@@ -16,7 +16,7 @@ import (
 
 // A namesake from the directory learns nothing of a missed chat, and its patron nothing of the directory.
 func TestWrongPersonKeepsUsernameConflictsApart(t *testing.T) {
-	testenv.Long(t)
+	testenv.SkipIfShort(t)
 	t.Parallel()
 	r := start(t, 1)
 	newWriter(t, r.desk, "ana", "1", 0).signIn(t)

@@ -62,7 +62,7 @@ func startDirectory(t testing.TB, schema []string, database ...string) *Director
 		path, err = exec.LookPath("/usr/sbin/slapd")
 	}
 	if err != nil {
-		testenv.Missing(t, "slapd is not installed")
+		testenv.SkipMissing(t, "slapd is not installed")
 	}
 
 	dir := t.TempDir()

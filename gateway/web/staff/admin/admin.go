@@ -32,7 +32,7 @@ type Deps struct {
 
 	StatsFetched func() // called for each request served by the statistics feed
 
-	PictureClient *http.Client // see importer.Desk.Web
+	PictureClient *http.Client // see importer.Importer.Web
 
 	FAQSearch FAQSearch
 	Accounts  MailAccounts

@@ -32,7 +32,7 @@ type apiKeyRow struct {
 }
 
 type apiKeysData struct {
-	form.Mistake
+	form.ValidationError
 	Rows        []apiKeyRow
 	Typed       desk.NewAPIKey
 	Scopes      []form.Choice

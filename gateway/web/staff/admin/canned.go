@@ -139,7 +139,7 @@ func (s *savedReply) Languages() []replyTranslation {
 }
 
 type savedReplyData struct {
-	form.Mistake
+	form.ValidationError
 	View, Query, Page     string // the state of the list, which links preserve
 	All, Shared, Personal int    // how many replies match Query
 	Replies               []*savedReply

@@ -57,7 +57,7 @@ func (p *Pages) SetSavedReply(w http.ResponseWriter, r *http.Request, who *sessi
 
 	typed := readReplyForm(r)
 	if r.PostFormValue("new") != "" && typed.conflictsWith(findReply(all, typed.Name)) {
-		err = form.Wrong("A reply with this name already exists. Please choose another name.", "name").Err()
+		err = form.Invalid("A reply with this name already exists. Please choose another name.", "name").Err()
 		return p.showSavedReplies(w, r, who, typed, err)
 	}
 
@@ -97,7 +97,7 @@ func (s *savedReply) conflictsWith(other *savedReply) bool {
 
 func tooManyReplies() error {
 	const text = "The limit is %d replies, including translations. Please delete some first."
-	return form.Wrong(fmt.Sprintf(text, desk.MaxSavedReplies), "name").Err()
+	return form.Invalid(fmt.Sprintf(text, desk.MaxSavedReplies), "name").Err()
 }
 
 // replyChange is a command for the default text (tag "") or one translation.
@@ -133,7 +133,7 @@ func (s *savedReply) changes(all []*savedReply, owner string) ([]replyChange, er
 			out = append(out, replyChange{t.Tag, &desk.SetSavedReply{SavedReply: savedReply}})
 			count += boolToInt(old.Text == "" || old.Locked)
 		case old.Locked:
-			return nil, form.Wrong("The "+t.Language()+" text belongs to the whole desk, so you can’t remove it.", "text."+t.Tag).Err()
+			return nil, form.Invalid("The "+t.Language()+" text belongs to the whole desk, so you can’t remove it.", "text."+t.Tag).Err()
 		default:
 			out = slices.Insert(out, 0, replyChange{t.Tag, &desk.DeleteSavedReply{Owner: owner, Name: savedReply.Name}})
 			count--
@@ -166,11 +166,11 @@ func validateReply(savedReply desk.SavedReply, field string) error {
 	case e == nil:
 		return nil
 	case e.Field != desk.FieldName:
-		return form.Wrong("Please enter a reply of up to 4,000 characters, without control characters.", field).Err()
+		return form.Invalid("Please enter a reply of up to 4,000 characters, without control characters.", field).Err()
 	case field != "text":
-		return form.Wrong("The name is too long for a reply with translations.", "name").Err()
+		return form.Invalid("The name is too long for a reply with translations.", "name").Err()
 	}
-	return form.Wrong("The name must be one word, using only a to z, digits, dots and dashes.", "name").Err()
+	return form.Invalid("The name must be one word, using only a to z, digits, dots and dashes.", "name").Err()
 }
 
 // submitReplyChanges commits changes in order. Each language has its own idempotency key, so

@@ -15,7 +15,7 @@ import (
 
 // colleaguesData is the template data for a library's staff page.
 type colleaguesData struct {
-	form.Mistake
+	form.ValidationError
 	ID, Link    string // Link is an invitation to pass on manually, if no email was sent
 	People      []*desk.Staff
 	Form        adminops.Person
@@ -94,7 +94,7 @@ func (p *Pages) SetColleague(w http.ResponseWriter, r *http.Request, who *sessio
 		*x = f
 	})
 	if session.Refusal(err, desk.NotAllowed) != nil {
-		err = form.Wrong("Nothing was changed. Please ask an admin: you can only edit staff who work solely "+
+		err = form.Invalid("Nothing was changed. Please ask an admin: you can only edit staff who work solely "+
 			"in your departments, and their email address only until they first sign in.", "").Err()
 	}
 	if err != nil {

@@ -15,7 +15,7 @@ import (
 
 // fieldsData is the template data for the custom field editor.
 type fieldsData struct {
-	form.Mistake
+	form.ValidationError
 	*desk.Department
 	MayChange bool
 	Lists     []fieldList

@@ -19,7 +19,7 @@ import (
 // departmentData is the template data for a department's page. Fields that shadow those of
 // Department hold their form representation.
 type departmentData struct {
-	form.Mistake
+	form.ValidationError
 	*desk.Department
 	Seen         string // see departmentVersion
 	Tags         string // one per line
@@ -28,11 +28,11 @@ type departmentData struct {
 	Fallbacks    []form.Choice // staff
 	MorePeople   bool          // Backups is truncated, so the form also has a text field
 	Retention    string
-	Deadline     string         // seconds
-	ToDefault    bool           // the form makes it the default
-	Special      string         // special opening hours, as typed
-	SpecialDays  []rota.Special // the saved special days, as parsed
-	SpecialError error          // a saved line that needs correcting
+	Deadline     string              // seconds
+	ToDefault    bool                // the form makes it the default
+	Special      string              // special opening hours, as typed
+	SpecialDays  []rota.SpecialHours // the saved special days, as parsed
+	SpecialError error               // a saved line that needs correcting
 	MaxNoticeLen int
 	MayChange    bool // see managesDepartment
 	NeedsMembers bool // it has its hours, but no staff to answer
@@ -108,7 +108,7 @@ func (p *Pages) showDepartment(
 		data.Seen = departmentVersion{departmentFingerprint(rd, dept.ID), data.storedTags}.String()
 		if formErr == nil {
 			data.Special = rd.SpecialHours(dept.ID)
-			data.SpecialDays = rota.SpecialOf(rd, dept.ID)
+			data.SpecialDays = rota.SpecialHoursOf(rd, dept.ID)
 			_, data.SpecialError = rota.ParseSpecial(data.Special)
 		}
 
@@ -210,7 +210,7 @@ func parseTicketPolicy(r *http.Request, d *departmentData) error {
 
 	hours, ok := form.Number(d.ResponseTarget, desk.MaxResponseTargetHours)
 	if !ok {
-		return form.Wrong("The response target must be a whole number of hours, up to 1,000.", "within").Err()
+		return form.Invalid("The response target must be a whole number of hours, up to 1,000.", "within").Err()
 	}
 	d.ResponseTargetHours = hours
 	return nil
@@ -233,7 +233,7 @@ func parseCloseAfter(r *http.Request, data *departmentData) error {
 
 	days, ok := form.Number(data.CloseDays, desk.MaxCloseAfter)
 	if !ok || data.CloseDays == "" {
-		return form.Wrong(adminops.BadCloseAfter, desk.FieldCloseAfter).Err()
+		return form.Invalid(adminops.BadCloseAfter, desk.FieldCloseAfter).Err()
 	}
 	data.SetCloseAfter(days)
 	return nil

@@ -72,7 +72,7 @@ func readHolidays(rd desk.Reader, d desk.Department, now time.Time) holidaysData
 		d.Hours = rota.WorkingHours(d)
 	}
 
-	special := rota.SpecialOf(rd, d.ID)
+	special := rota.SpecialHoursOf(rd, d.ID)
 	monday := today - desk.Day(today.Weekday()+6)%7
 	last := monday + 7*holidayWeeks - 1
 	for day := monday; day <= last; day++ {

@@ -18,7 +18,7 @@ import (
 // membersData is the template data for a department's Members page. Leads get only Rows, without the
 // fields about email.
 type membersData struct {
-	form.Mistake
+	form.ValidationError
 	*desk.Department
 	Rows []memberRow
 
@@ -198,7 +198,7 @@ func (p *Pages) saveMembers(w http.ResponseWriter, r *http.Request, who *session
 
 // setSubscription changes whether an account is emailed about d. If that is refused, problem says why.
 func setSubscription(ctx context.Context, m adminops.Manager, d *desk.Department, account string, subscribe bool) (problem string, err error) {
-	var refusal form.Mistake
+	var refusal form.ValidationError
 	if err := refusal.Take(m.SetQueueSubscription(ctx, account, d.ID, subscribe)); err != nil || refusal.Error == "" {
 		return "", err
 	}

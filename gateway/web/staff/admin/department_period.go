@@ -17,7 +17,7 @@ import (
 
 // periodData is the template data for a period's page.
 type periodData struct {
-	form.Mistake
+	form.ValidationError
 	Department  *desk.Department
 	Number      uint64 // 0 for a new period
 	Seen        string // see form.Fingerprint
@@ -103,7 +103,7 @@ func (p *Pages) SetPeriod(w http.ResponseWriter, r *http.Request, who *session.I
 	case p.isStaleForm(r, who, form.Fingerprint(stored)):
 		err = form.Stale("this period")
 	case stored.Number == 0 && !takesPeriods(d):
-		err = form.Wrong("This department has no opening hours. Save those first.", "").Err()
+		err = form.Invalid("This department has no opening hours. Save those first.", "").Err()
 	case err == nil:
 		err = p.formManager(r, who).SetPeriod(r.Context(), *d, period)
 	}
@@ -136,7 +136,7 @@ func (p *Pages) removePeriod(w http.ResponseWriter, r *http.Request, who *sessio
 func parsePeriodDay(typed, field string) (desk.Day, error) {
 	date, err := time.Parse(time.DateOnly, typed)
 	if err != nil || date.Year() < 2000 { // browsers turn a typed "27" into the year 0027
-		return 0, form.Wrong("Enter the "+field+" day as a date with a four-digit year.", field).Err()
+		return 0, form.Invalid("Enter the "+field+" day as a date with a four-digit year.", field).Err()
 	}
 	return desk.DayOf(date), nil
 }

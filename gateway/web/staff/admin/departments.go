@@ -19,7 +19,7 @@ type departmentRow struct {
 
 // departmentsData is the template data for the department list and its creation form.
 type departmentsData struct {
-	form.Mistake
+	form.ValidationError
 	Departments []departmentRow
 	Paging      session.Paging
 	ID, Name    string        // submitted values for a new department
@@ -101,7 +101,7 @@ func (p *Pages) SetDefaultDepartment(w http.ResponseWriter, r *http.Request, who
 	m := p.formManager(r, who)
 	d, err := m.Department(r.Context(), form.Field(r, "id"))
 	if err != nil {
-		describe := func(*desk.Error) form.Mistake { return form.Wrong("Please choose a department.", "id") }
+		describe := func(*desk.Error) form.ValidationError { return form.Invalid("Please choose a department.", "id") }
 		return p.NothingChanged(w, r, "/departments", session.Explain(err, describe, desk.NotFound))
 	}
 

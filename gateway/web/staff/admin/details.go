@@ -19,7 +19,7 @@ const detailsPath = "/details"
 
 // detailsData is the template data for the Library details page.
 type detailsData struct {
-	form.Mistake
+	form.ValidationError
 	Fields       []detailField
 	Seen         string // see form.Fingerprint
 	HasLibraries bool
@@ -94,7 +94,7 @@ func (p *Pages) setDetails(w http.ResponseWriter, r *http.Request, who *session.
 	case len(changes) > 0 && p.isStaleForm(r, who, data.Seen):
 		err = form.Stale("these details")
 	case slices.Contains(settings, desk.Setting{Name: desk.NameSetting}):
-		err = form.Wrong("Enter the library’s name.", desk.NameSetting).Err()
+		err = form.Invalid("Enter the library’s name.", desk.NameSetting).Err()
 	case err == nil:
 		err = p.readDeletion(r, who, &data, settings)
 	}

@@ -16,7 +16,7 @@ import (
 
 // devicesData is the template data for the user's account page.
 type devicesData struct {
-	form.Mistake
+	form.ValidationError
 	xmppSetupData
 	Form     string // form with the validation error: "profile", "queues", "device" or "password"
 	Device   string // as typed

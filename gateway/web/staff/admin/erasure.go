@@ -23,7 +23,7 @@ type eraseForm struct{ Number, Email, Name, Card string }
 
 // eraseData is the template data for the erasure form and the list of past erasures.
 type eraseData struct {
-	form.Mistake
+	form.ValidationError
 	Form   eraseForm
 	Past   []erasureRow
 	Paging session.Paging
@@ -31,7 +31,7 @@ type eraseData struct {
 
 // confirmEraseData is the template data for the preview and confirmation of an erasure.
 type confirmEraseData struct {
-	form.Mistake
+	form.ValidationError
 	Form    eraseForm
 	What    string
 	Counts  []string
@@ -106,7 +106,7 @@ func (p *Pages) parseEraseRequest(r *http.Request, who *session.Identity) (e era
 
 	n, ok := form.Number(e.Form.Number, math.MaxInt64)
 	if !ok || (n == 0 && e.Form.Number != "") {
-		return e, form.Wrong("Enter the chat or ticket number using digits only.", "number").Err()
+		return e, form.Invalid("Enter the chat or ticket number using digits only.", "number").Err()
 	}
 
 	m := p.formManager(r, who)
@@ -119,9 +119,9 @@ func (p *Pages) parseEraseRequest(r *http.Request, who *session.Identity) (e era
 
 	switch {
 	case session.Refusal(err, desk.NotFound) != nil:
-		err = form.Wrong("There is no chat or ticket with that number.", "number").Err()
+		err = form.Invalid("There is no chat or ticket with that number.", "number").Err()
 	case err == nil && e.Empty() && len(e.Kept) == 0:
-		err = form.Wrong("No matching data was found. It may already have been erased.", "email").Err()
+		err = form.Invalid("No matching data was found. It may already have been erased.", "email").Err()
 	}
 	return e, err
 }
@@ -182,7 +182,7 @@ func (p *Pages) Erase(w http.ResponseWriter, r *http.Request, who *session.Ident
 
 	if n, ok := form.Number(r.PostFormValue("records"), math.MaxInt64); !ok || n != e.Tally.Records() {
 		message := fmt.Sprintf("There are %d records now. Please type that number.", e.Tally.Records())
-		err = form.Wrong(message, "records").Err()
+		err = form.Invalid(message, "records").Err()
 	} else {
 		err = p.Prove(w, r, who, auth.OwnSignIn, "password")
 	}

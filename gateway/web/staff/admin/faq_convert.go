@@ -19,7 +19,7 @@ import (
 // editorContent is an answer as the formatted editor shows it.
 type editorContent struct {
 	HTML     template.HTML
-	Obstacle markdown.Obstacle
+	Obstacle markdown.EditorObstacle
 }
 
 func newEditorContent(answer string) editorContent {

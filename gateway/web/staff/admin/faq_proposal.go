@@ -24,7 +24,7 @@ const (
 )
 
 type proposalData struct {
-	form.Mistake
+	form.ValidationError
 	Number           uint64
 	Source           string // URL of the chat or ticket
 	Question, Answer string
@@ -108,7 +108,7 @@ func (data *proposalData) editorForm(rd desk.Reader, who *session.Identity) *faq
 // a proposal.
 func (p *Pages) checkFAQSource(r *http.Request, who *session.Identity, f faqForm) error {
 	if (f.Source != 0 || f.Proposal != 0) && !f.Confirmed {
-		return form.Wrong("Confirm that the question and answer hold no personal details.", "confirmed").Err()
+		return form.Invalid("Confirm that the question and answer hold no personal details.", "confirmed").Err()
 	}
 	if f.Source == 0 {
 		return nil
@@ -116,7 +116,7 @@ func (p *Pages) checkFAQSource(r *http.Request, who *session.Identity, f faqForm
 
 	err := p.View(r.Context(), who.Actor, func(rd desk.Reader) error { return rd.CheckFAQSource(f.Source) })
 	if session.Refusal(err, desk.Ended, desk.NotFound) != nil {
-		return form.Wrong(excludedSourceText, "").Err()
+		return form.Invalid(excludedSourceText, "").Err()
 	}
 	return err
 }
@@ -198,12 +198,12 @@ func (p *Pages) ProposeFAQ(w http.ResponseWriter, r *http.Request, who *session.
 	return p.Done(w, r, draftsPath, "Your draft is waiting here for a lead to review it.")
 }
 
-func proposalError(e *desk.Error) form.Mistake {
+func proposalError(e *desk.Error) form.ValidationError {
 	switch e.Code {
 	case desk.Exists:
-		return form.Wrong("A colleague has already proposed an FAQ from this conversation.", "question")
+		return form.Invalid("A colleague has already proposed an FAQ from this conversation.", "question")
 	case desk.Busy:
-		return form.Wrong(fmt.Sprintf("You have %d proposals waiting. Ask a lead to review them first.", desk.MaxFAQProposals), "question")
+		return form.Invalid(fmt.Sprintf("You have %d proposals waiting. Ask a lead to review them first.", desk.MaxFAQProposals), "question")
 	}
 	return faqFormError(e)
 }

@@ -36,7 +36,7 @@ type faqForm struct {
 func (f faqForm) Dir() string { return ui.DirectionOf(f.Language).Attr() }
 
 type faqData struct {
-	form.Mistake
+	form.ValidationError
 	*desk.FAQ // as stored; nil for a new one
 	Form      faqForm
 	Preview   bool
@@ -102,7 +102,7 @@ func (p *Pages) FollowFAQLink(w http.ResponseWriter, r *http.Request, who *sessi
 		}
 
 		for _, imported := range listedFAQs(rd, who) {
-			if faqfile.HadName(imported, name) {
+			if faqfile.HadOldName(imported, name) {
 				return imported, nil
 			}
 		}
@@ -327,9 +327,9 @@ func (p *Pages) putFAQ(w http.ResponseWriter, r *http.Request, who *session.Iden
 
 	switch {
 	case !validDate:
-		err = form.Wrong("Enter the review date as year-month-day, or leave it empty.", "review").Err()
+		err = form.Invalid("Enter the review date as year-month-day, or leave it empty.", "review").Err()
 	case len(*patch.Also) > maxPhrasings:
-		err = form.Wrong(tooManyPhrasingsText, "also").Err()
+		err = form.Invalid(tooManyPhrasingsText, "also").Err()
 	case old == nil:
 		err = p.faqOps(r, who).Create(r.Context(), patch.Apply(desk.FAQ{Slug: f.Slug}), f.Proposal)
 	default:
@@ -359,12 +359,12 @@ func (p *Pages) faqOps(r *http.Request, who *session.Identity) faqops.Ops {
 }
 
 // faqFormError converts a rejected SetFAQ command to a validation error.
-func faqFormError(e *desk.Error) form.Mistake {
+func faqFormError(e *desk.Error) form.ValidationError {
 	if e.Field == desk.FieldSlug && e.Code == desk.Exists {
-		return form.Wrong("There is an FAQ with that short name already. Please choose another.", "slug")
+		return form.Invalid("There is an FAQ with that short name already. Please choose another.", "slug")
 	}
 	if e.Field == markdown.Field {
-		return form.Wrong(wording.RefusalSentence(e), "answer")
+		return form.Invalid(wording.RefusalSentence(e), "answer")
 	}
 
 	messages := map[string]string{
@@ -379,5 +379,5 @@ func faqFormError(e *desk.Error) form.Mistake {
 		"library":  "Please choose a library. This one has been removed.",
 	}
 
-	return form.Wrong(cmp.Or(messages[e.Field], wording.RefusalSentence(e)), e.Field)
+	return form.Invalid(cmp.Or(messages[e.Field], wording.RefusalSentence(e)), e.Field)
 }

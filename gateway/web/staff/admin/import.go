@@ -23,16 +23,16 @@ import (
 // importData is the template data for an import page: the upload form, the current plan or result,
 // and past imports.
 type importData struct {
-	form.Mistake
+	form.ValidationError
 	Kind     ImportKind
 	Name     string         // name of the uploaded file
 	Kept     string         // ID of the staged import; "" if the file must be uploaded again
 	Plan     *importer.Plan // nil before a file was read
 	Heads    []string
-	Advice   []sheet.Remark // the first remarks about the whole file, which a review shows at the top
-	Remarks  []sheet.Remark // up to maxShownRemarks from the plan
-	Folded   []sheet.Remark // the remaining remarks, collapsed
-	Mapped   []sheet.Column // recognised columns, with the labels of their fields
+	Advice   []sheet.Warning // the first remarks about the whole file, which a review shows at the top
+	Remarks  []sheet.Warning // up to maxShownRemarks from the plan
+	Folded   []sheet.Warning // the remaining remarks, collapsed
+	Mapped   []sheet.Column  // recognised columns, with the labels of their fields
 	Columns  []columnChoice
 	Mapping  *mappingForm
 	Review   *importReview              // nil unless the file is staged
@@ -48,10 +48,10 @@ const (
 	maxShownRemarks = 10
 )
 
-// importDesk returns an importer.Desk that acts as the user. Import commands are idempotent, so
+// importDesk returns an importer.Importer that acts as the user. Import commands are idempotent, so
 // they need no key.
-func (p *Pages) importDesk(who *session.Identity) *importer.Desk {
-	return &importer.Desk{
+func (p *Pages) importDesk(who *session.Identity) *importer.Importer {
+	return &importer.Importer{
 		Store:   p.Store,
 		Actor:   who.Actor,
 		Patrons: p.deps.Patrons,
@@ -131,13 +131,13 @@ func (p *Pages) planImport(
 	f.Owner = savedReplyOwner(r, who)
 	f.CopyPictures = r.PostFormValue("copy_pictures") != ""
 
-	plan, err := p.importDesk(who).Read(r.Context(), k.kind, f)
+	plan, err := p.importDesk(who).Plan(r.Context(), k.kind, f)
 	if choices, added := withPresetEncoding(f.Columns, err); added {
 		if _, err := f.Body.(*importer.Body).Seek(0, io.SeekStart); err != nil {
 			return nil, err
 		}
 		f.Columns = choices
-		plan, err = p.importDesk(who).Read(r.Context(), k.kind, f)
+		plan, err = p.importDesk(who).Plan(r.Context(), k.kind, f)
 	}
 
 	if plan != nil {
@@ -173,7 +173,7 @@ func (p *Pages) showPlan(
 		formErr = nil
 	case errors.As(formErr, &fileErr):
 		data.Plan = nil
-		formErr = form.Wrong("Nothing was changed: "+fileErr.Error()+".", "file").Err()
+		formErr = form.Invalid("Nothing was changed: "+fileErr.Error()+".", "file").Err()
 	case plan == nil:
 		return formErr
 	}
@@ -204,7 +204,7 @@ func (p *Pages) showImport(
 			}
 		}
 
-		var all []sheet.Remark
+		var all []sheet.Warning
 		for _, remark := range data.Plan.Remarks {
 			if data.Review != nil && remark.Line == 0 && len(data.Advice) < maxAdvice {
 				data.Advice = append(data.Advice, remark)
@@ -238,7 +238,7 @@ func (p *Pages) ReadImport(w http.ResponseWriter, r *http.Request, who *session.
 
 	file, header, err := r.FormFile("file")
 	if err != nil || header.Size == 0 {
-		return p.showImport(w, r, who, &importData{Kind: k}, form.Wrong("Please choose a file.", "file").Err())
+		return p.showImport(w, r, who, &importData{Kind: k}, form.Invalid("Please choose a file.", "file").Err())
 	}
 	defer func() { _ = file.Close() }()
 

@@ -99,7 +99,7 @@ func (p *Pages) extendRetention(r *http.Request, who *session.Identity) error {
 	for _, f := range fieldPairs(r, "term", "days") {
 		retentionDays, err := strconv.ParseUint(form.Line(f.Value), 10, 32)
 		if err != nil || retentionDays == 0 || retentionDays > desk.MaxRetentionDays {
-			return form.Wrong(fmt.Sprintf("Please enter a number of days, up to %d.", desk.MaxRetentionDays), "").Err()
+			return form.Invalid(fmt.Sprintf("Please enter a number of days, up to %d.", desk.MaxRetentionDays), "").Err()
 		}
 
 		d, err := session.Read(p.Service, r, who, desk.Reader.Department, f.Name)

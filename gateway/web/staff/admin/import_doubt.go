@@ -15,7 +15,7 @@ type doubtChoice struct {
 	Choices    []form.Choice
 }
 
-func newDoubtChoice(d sheet.Doubt) doubtChoice {
+func newDoubtChoice(d sheet.OpenQuestion) doubtChoice {
 	options := []string{"", "Choose…"}
 	for _, o := range d.Options {
 		options = append(options, o.ID, o.Label)
@@ -34,5 +34,5 @@ func requireAnswers(report *sheet.Report) error {
 	if len(report.OpenDoubts()) == 0 {
 		return nil
 	}
-	return form.Wrong("Nothing was imported. Please choose an answer first.", "file").Err()
+	return form.Invalid("Nothing was imported. Please choose an answer first.", "file").Err()
 }

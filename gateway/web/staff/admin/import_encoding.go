@@ -38,7 +38,7 @@ func newEncodingChoice(q *sheet.EncodingQuestion) *encodingChoice {
 // withPresetEncoding adds the default encoding to the choices, if err says that the file needs one.
 func withPresetEncoding(choices []desk.FieldValue, err error) (_ []desk.FieldValue, added bool) {
 	refusal, ok := errors.AsType[*sheet.EncodingError](err)
-	if !ok || refusal.Default == "" || sheet.GivenFrom(choices).Encoding() != "" {
+	if !ok || refusal.Default == "" || sheet.OverridesFrom(choices).Encoding() != "" {
 		return choices, false
 	}
 	return append(slices.Clip(choices), desk.FieldValue{Name: sheet.EncodingKey, Value: refusal.Default}), true
@@ -57,5 +57,5 @@ func requireEncoding(r *http.Request, report *sheet.Report) error {
 	if report.EncodingQuestion == nil || r.PostFormValue(sheet.EncodingKey) != "" {
 		return nil
 	}
-	return form.Wrong("Nothing was imported. Please check the encoding first.", "file").Err()
+	return form.Invalid("Nothing was imported. Please check the encoding first.", "file").Err()
 }

@@ -65,15 +65,15 @@ type valueChoice struct {
 func newMappingForm(report *sheet.Report, fields []string, choices []desk.FieldValue) *mappingForm {
 	m := &mappingForm{Unmapped: report.Unmapped(), Encoding: newEncodingChoice(report.EncodingQuestion)}
 	options := append([]string{"", "Ignore"}, fields...)
-	given := sheet.GivenFrom(choices)
-	m.listIgnored(report, given)
+	overrides := sheet.OverridesFrom(choices)
+	m.listIgnored(report, overrides)
 	if i := slices.Index(fields, report.MissingField); i >= 0 {
 		m.Missing = sheet.Column{Heading: report.MissingField, Holds: fields[i+1]}
 	}
 
 	for _, c := range report.Columns {
 		column := columnChoice{Heading: c.Heading, Examples: report.Examples[c.Heading], Choices: form.Choices(c.Holds, options...)}
-		_, chosen := given[sheet.Key(c.Heading)]
+		_, chosen := overrides[sheet.Key(c.Heading)]
 		column.Undecided = c.Holds == "" && !chosen
 		if c.Heading == report.MustChoose { // so that Ignore is a choice
 			column.Undecided = false
@@ -110,16 +110,16 @@ func newMappingForm(report *sheet.Report, fields []string, choices []desk.FieldV
 }
 
 // listIgnored sets Unrecognised and Ignored, so that the page mentions each ignored column once.
-func (m *mappingForm) listIgnored(report *sheet.Report, given sheet.Given) {
+func (m *mappingForm) listIgnored(report *sheet.Report, overrides sheet.Overrides) {
 	var toAsk []string
-	if report.MustChoose == "" && report.MissingField == "" && report.NeedsColumnReview(given) {
-		toAsk = report.UnmappedColumns(given)
+	if report.MustChoose == "" && report.MissingField == "" && report.NeedsColumnReview(overrides) {
+		toAsk = report.UnmappedColumns(overrides)
 	}
 
 	for _, heading := range report.Unread {
 		quoted := fmt.Sprintf("«%.60s»", heading)
 		switch {
-		case slices.ContainsFunc(report.Remarks, func(r sheet.Remark) bool { return r.Line == 0 && strings.Contains(r.Text, quoted) }):
+		case slices.ContainsFunc(report.Remarks, func(r sheet.Warning) bool { return r.Line == 0 && strings.Contains(r.Text, quoted) }):
 		case slices.Contains(toAsk, heading):
 			m.Unrecognised = append(m.Unrecognised, heading)
 		default:
@@ -251,7 +251,7 @@ func (v *importReview) selectRows(data *importData, outcome, valueKey string) {
 	v.Items = items[:min(len(items), sheet.MaxListedRows)]
 }
 
-// rotaFields alternates the keys and labels of the fields in rotafile.Names.
+// rotaFields alternates the keys and labels of the fields in rotafile.Headings.
 var rotaFields = []string{
 	"who", "Person or title", "given name", "First name", "family name", "Last name", "email", "Email",
 	"date", "Date", "days", "Weekdays", "from", "Start", "to", "End", "times", "Start and end", "end date", "End date",

@@ -32,7 +32,7 @@ func TestColumnNames(t *testing.T) {
 }
 
 func TestRotaFields(t *testing.T) {
-	for field := range rotafile.Names() {
+	for field := range rotafile.Headings() {
 		if !slices.Contains(rotaFields, field) {
 			t.Errorf("%q is not offered", field)
 		}

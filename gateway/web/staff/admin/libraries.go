@@ -23,7 +23,7 @@ type libraryItem struct {
 
 // librariesData is the template data for the library list and its creation form.
 type librariesData struct {
-	form.Mistake
+	form.ValidationError
 	Libraries []libraryItem // leads see only their own
 	Name      string        // submitted name of a new library
 	Free      []form.Choice // departments without a library
@@ -33,7 +33,7 @@ type librariesData struct {
 }
 
 type libraryData struct {
-	form.Mistake
+	form.ValidationError
 	desk.Library
 	Seen        string // see form.Fingerprint
 	Ring        string // RingFallback as typed
@@ -187,7 +187,7 @@ func (p *Pages) SetLibrary(w http.ResponseWriter, r *http.Request, who *session.
 		return p.showLibrary(w, r, who, data, form.Stale("this library"))
 	}
 	if unpaired := p.deps.FAQSearch.Unpaired(l.Synonyms); len(unpaired) > 0 {
-		return p.showLibrary(w, r, who, data, form.Wrong(invalidSynonymsText(l.Synonyms, unpaired), "synonyms").Err())
+		return p.showLibrary(w, r, who, data, form.Invalid(invalidSynonymsText(l.Synonyms, unpaired), "synonyms").Err())
 	}
 
 	if _, err := p.formManager(r, who).SetLibrary(r.Context(), *l); err != nil {

@@ -114,7 +114,7 @@ func (f *mailAccountForm) parse(r *http.Request, isNew bool) error {
 	if f.Ends != "" {
 		day, err := time.Parse(time.DateOnly, f.Ends)
 		if err != nil {
-			return form.Wrong("Enter a date such as 2027-06-30.", "ends").Err()
+			return form.Invalid("Enter a date such as 2027-06-30.", "ends").Err()
 		}
 		f.SecretEnds = desk.TimeOf(day)
 	}

@@ -171,7 +171,7 @@ type mailAccountForm struct {
 type mailTestResult struct{ Name, Text string }
 
 type mailAccountData struct {
-	form.Mistake
+	form.ValidationError
 	Form         mailAccountForm
 	New          bool
 	Own          bool   // the account comes from the configuration file
@@ -268,7 +268,7 @@ func (p *Pages) MailAccountPage(w http.ResponseWriter, r *http.Request, who *ses
 func (p *Pages) showStoredAccount(
 	w http.ResponseWriter, r *http.Request, who *session.Identity, data mailAccountData, stepErr error,
 ) error {
-	var refusal form.Mistake
+	var refusal form.ValidationError
 	if err := refusal.Take(adminops.ExplainMail(stepErr)); err != nil {
 		return err
 	}

@@ -17,7 +17,7 @@ import (
 
 // linkData is the data of the page that a one-time link opens.
 type linkData struct {
-	form.Mistake
+	form.ValidationError
 	Kind          desk.OneTimeLinkKind
 	Account, Name string
 	Expires       session.FormatTime

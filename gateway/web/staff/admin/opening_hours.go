@@ -50,7 +50,7 @@ func openingDays(open []desk.OpeningSpan) []openingDay {
 		var spans []timeSpan
 		for _, o := range open {
 			if int(o.Weekday) == int(wd) {
-				spans = append(spans, timeSpan{padNightTime(rota.Clock(o.From)), padNightTime(rota.Clock(o.To))})
+				spans = append(spans, timeSpan{padNightTime(rota.FormatTimeOfDay(o.From)), padNightTime(rota.FormatTimeOfDay(o.To))})
 			}
 		}
 		out = append(out, newOpeningDay(wd, spans))
@@ -92,7 +92,7 @@ func parseWeek(r *http.Request, stored []desk.OpeningSpan) (week typedWeek, form
 		from := r.PostForm[fmt.Sprintf("from%d", wd)]
 		to := r.PostForm[fmt.Sprintf("to%d", wd)]
 		if len(from) > maxSpans && strings.Join(from[maxSpans:], "") != "" {
-			formErr = form.Wrong(fmt.Sprintf("%s: enter at most %d ranges of hours.", wd, maxSpans), "hours").Err()
+			formErr = form.Invalid(fmt.Sprintf("%s: enter at most %d ranges of hours.", wd, maxSpans), "hours").Err()
 		}
 
 		var spans []timeSpan
@@ -107,7 +107,7 @@ func parseWeek(r *http.Request, stored []desk.OpeningSpan) (week typedWeek, form
 			opening := desk.OpeningSpan{Weekday: uint8(wd), From: times.From, To: times.To}
 			isStored := slices.Contains(stored, opening)
 			if problem := spanProblem(times, err); problem != "" && !isStored {
-				formErr = form.Wrong(wd.String()+": "+problem, "hours").Err()
+				formErr = form.Invalid(wd.String()+": "+problem, "hours").Err()
 				continue
 			}
 

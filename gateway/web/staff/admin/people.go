@@ -20,7 +20,7 @@ type personRow struct {
 
 // peopleData is the template data for the staff list and its creation form.
 type peopleData struct {
-	form.Mistake
+	form.ValidationError
 	People         []personRow
 	Find           string // name or account prefix to search for
 	Paging         session.Paging

@@ -15,7 +15,7 @@ import (
 )
 
 type personData struct {
-	form.Mistake
+	form.ValidationError
 	*desk.Staff                        // as stored
 	Seen              string           // see form.Fingerprint
 	Form              *adminops.Person // submitted values; nil to show the stored ones

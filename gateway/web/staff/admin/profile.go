@@ -35,14 +35,14 @@ func (p *Pages) SetProfile(w http.ResponseWriter, r *http.Request, who *session.
 		return p.Done(w, r, "/devices", "Profile saved.")
 	}
 
-	err = session.Explain(err, func(e *desk.Error) form.Mistake {
+	err = session.Explain(err, func(e *desk.Error) form.ValidationError {
 		switch {
 		case e.Field == desk.FieldSignature:
-			return form.Wrong(fmt.Sprintf("The signature can have up to %d characters.", desk.MaxSignature), "signature")
+			return form.Invalid(fmt.Sprintf("The signature can have up to %d characters.", desk.MaxSignature), "signature")
 		case typed.PublicName == "":
-			return form.Wrong("Enter a display name.", "public_name")
+			return form.Invalid("Enter a display name.", "public_name")
 		}
-		return form.Wrong("The display name is too long.", "public_name")
+		return form.Invalid("The display name is too long.", "public_name")
 	}, desk.Invalid)
 	return p.showDevices(w, r, who, devicesData{Form: "profile", Profile: &typed}, err)
 }

@@ -24,7 +24,7 @@ import (
 // rotaData is the template data for one week of a department's rota. Leads also get the list of
 // shifts and the edit form.
 type rotaData struct {
-	form.Mistake
+	form.ValidationError
 	Mapping     *mappingForm // of an uploaded file
 	ID, Name    string
 	Zone        string
@@ -294,13 +294,13 @@ func (p *Pages) ImportRota(w http.ResponseWriter, r *http.Request, who *session.
 		err = p.formManager(r, who).SetRota(r.Context(), schedule, imported.Rota())
 	}
 
-	var wrong form.Mistake
+	var wrong form.ValidationError
 	if err := wrong.Take(err); err != nil {
 		return err
 	}
 	if wrong.Error != "" {
 		data := rotaData{View: importView, Mapping: newMappingForm(&imported.Report, rotaFields, readMapping(r))}
-		return p.showRota(w, r, who, data, form.Wrong(wrong.Error, "file").Err())
+		return p.showRota(w, r, who, data, form.Invalid(wrong.Error, "file").Err())
 	}
 	message := "Rota imported: " + summarizeRotaImport(imported) + formatRotaWarnings(imported)
 	return p.Done(w, r, rotaPath(r, schedule.Department), message)

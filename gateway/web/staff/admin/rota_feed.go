@@ -72,7 +72,7 @@ func (p *Pages) Feed(w http.ResponseWriter, r *http.Request, _ *session.Identity
 		if !validFeedToken(r, rd.AccountData(feedNamespace, feedItem)) {
 			return "", notFound
 		}
-		return rota.Feed(rd, account, "Shifts", r.Host, p.Config.Now())
+		return rota.CalendarFeed(rd, account, "Shifts", r.Host, p.Config.Now())
 	})
 	if session.Refusal(err, desk.NotAllowed, desk.NotFound) != nil { // unknown or disabled account
 		return notFound

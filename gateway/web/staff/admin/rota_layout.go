@@ -54,7 +54,9 @@ func (b calendarBlock) Mine() bool {
 // drawnUntil returns the minute at which the block ends on screen.
 func (b calendarBlock) drawnUntil() uint16 { return max(b.To, b.From+minBlockMinutes) }
 
-func formatHours(from, to uint16) string { return rota.Clock(from) + "–" + rota.Clock(to) }
+func formatHours(from, to uint16) string {
+	return rota.FormatTimeOfDay(from) + "–" + rota.FormatTimeOfDay(to)
+}
 
 func sortBlocks(blocks []calendarBlock) {
 	slices.SortStableFunc(blocks, func(a, b calendarBlock) int { return cmp.Compare(a.From, b.From) })

@@ -21,7 +21,7 @@ import (
 
 // rotaPreview describes the effect of a change before it is saved.
 type rotaPreview struct {
-	rota.Outlook
+	rota.DutyPreview
 	Note  string `json:"note"`  // summary of an uploaded file's changes
 	Error string `json:"error"` // validation error
 
@@ -88,13 +88,13 @@ func (p *Pages) PreviewRota(w http.ResponseWriter, r *http.Request, who *session
 		err = p.View(r.Context(), who.Actor, func(rd desk.Reader) error {
 			dept, err := rd.Department(schedule.Department)
 			if err == nil {
-				out.Outlook, err = rota.Preview(rd, *dept, shifts, p.Config.Now())
+				out.DutyPreview, err = rota.Preview(rd, *dept, shifts, p.Config.Now())
 			}
 			return err
 		})
 	}
 
-	var wrong form.Mistake
+	var wrong form.ValidationError
 	if err := wrong.Take(err); err != nil {
 		return err
 	}
@@ -106,7 +106,7 @@ func (p *Pages) PreviewRota(w http.ResponseWriter, r *http.Request, who *session
 		data.Outlook = out
 	}
 
-	return p.showRota(w, r, who, data, form.Wrong(wrong.Error, wrong.Field).Err())
+	return p.showRota(w, r, who, data, form.Invalid(wrong.Error, wrong.Field).Err())
 }
 
 // RotaToChange loads the rota named in the request path and checks that the user may edit it.
@@ -172,7 +172,7 @@ func (p *Pages) readRotaFile(
 ) (imported rotafile.Imported, err error) {
 	data, err := readUpload(r, "file")
 	if err != nil {
-		return imported, form.Wrong("Please choose a calendar (.ics) or a spreadsheet (.csv).", "file").Err()
+		return imported, form.Invalid("Please choose a calendar (.ics) or a spreadsheet (.csv).", "file").Err()
 	}
 
 	order := map[string]rota.DateOrder{"day": rota.DayFirst, "month": rota.MonthFirst}[r.PostFormValue("dates")]
@@ -183,15 +183,15 @@ func (p *Pages) readRotaFile(
 			return err
 		}
 		o := rotafile.ImportOptions{
-			Order:   order,
-			Given:   sheet.GivenFrom(readMapping(r)),
-			Review:  r.PostFormValue("review") != "",
-			Current: schedule.Shifts,
-			Special: rota.SpecialOf(rd, dept.ID),
+			Order:     order,
+			Overrides: sheet.OverridesFrom(readMapping(r)),
+			Review:    r.PostFormValue("review") != "",
+			Current:   schedule.Shifts,
+			Special:   rota.SpecialHoursOf(rd, dept.ID),
 		}
 		imported, parseErr = rotafile.Import(data, *dept, rd.StaffList(), p.Config.Now(), o)
 		if choices, added := withPresetEncoding(readMapping(r), parseErr); added {
-			o.Given = sheet.GivenFrom(choices)
+			o.Overrides = sheet.OverridesFrom(choices)
 			imported, parseErr = rotafile.Import(data, *dept, rd.StaffList(), p.Config.Now(), o)
 		}
 
@@ -215,7 +215,7 @@ func (p *Pages) readRotaFile(
 		return imported, nil
 	}
 
-	return imported, form.Wrong("Nothing was changed: "+why, "file").Err()
+	return imported, form.Invalid("Nothing was changed: "+why, "file").Err()
 }
 
 // summarizeRotaImport describes what an imported file changes, and what stays.

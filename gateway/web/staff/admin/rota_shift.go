@@ -87,36 +87,36 @@ func (f *shiftForm) shift() (shift desk.Shift, err error) {
 
 	switch {
 	case f.Staff == "":
-		return shift, form.Wrong("Please choose a staff member.", "staff").Err()
+		return shift, form.Invalid("Please choose a staff member.", "staff").Err()
 	case f.Date == "" && len(days) == 0:
-		return shift, form.Wrong("Please tick the days, or enter one date.", "date").Err()
+		return shift, form.Invalid("Please tick the days, or enter one date.", "date").Err()
 	case f.Date != "" && len(days) > 0:
-		return shift, form.Wrong("Please choose either weekdays or one date, not both.", "date").Err()
+		return shift, form.Invalid("Please choose either weekdays or one date, not both.", "date").Err()
 	}
 
 	times, err := rota.ParseShiftTimes(f.From, f.To)
 	if rota.IsNightHours(err) {
-		f.nightErr = form.Wrong(err.Error()+".", "from").Err()
+		f.nightErr = form.Invalid(err.Error()+".", "from").Err()
 	} else if err != nil {
-		return shift, form.Wrong("Enter times like 9:00 to 17:30. A shift that ends earlier than it begins goes on into the next day.", "from").Err()
+		return shift, form.Invalid("Enter times like 9:00 to 17:30. A shift that ends earlier than it begins goes on into the next day.", "from").Err()
 	}
 	f.warning = times.Warning
 
 	every, ok := form.Number(f.Every, 52)
 	if !ok {
-		return shift, form.Wrong("Enter the repeat interval as a number of weeks, up to 52.", "every").Err()
+		return shift, form.Invalid("Enter the repeat interval as a number of weeks, up to 52.", "every").Err()
 	}
 
 	shift, err = rotafile.ParseShift(f.Date+strings.Join(days, " "), f.From, f.To, f.First, f.Last, f.Except)
 	if err != nil {
-		return shift, form.Wrong("Enter dates like 2026-12-24. The last day can't be before the first. A shift on one date has neither.", "first").Err()
+		return shift, form.Invalid("Enter dates like 2026-12-24. The last day can't be before the first. A shift on one date has neither.", "first").Err()
 	}
 
 	shift.Staff = f.Staff
 	shift.Location = f.Place
 	shift.Every = uint16(max(every, 1))
 	if shift.Every > 1 && shift.First == 0 {
-		return shift, form.Wrong("A shift that repeats every few weeks needs a first day.", "first").Err()
+		return shift, form.Invalid("A shift that repeats every few weeks needs a first day.", "first").Err()
 	}
 	return shift, nil
 }
@@ -126,9 +126,9 @@ func skipDate(shift *desk.Shift, date string) (string, error) {
 	day, err := rota.ParseDate(date)
 	switch {
 	case err != nil || !shift.On(day):
-		return "", form.Wrong("This shift doesn’t take place on that date.", "rota").Err()
+		return "", form.Invalid("This shift doesn’t take place on that date.", "rota").Err()
 	case len(shift.Except) >= desk.MaxExcept:
-		return "", form.Wrong("This shift has too many exceptions. Edit it and remove the old ones.", "rota").Err()
+		return "", form.Invalid("This shift has too many exceptions. Edit it and remove the old ones.", "rota").Err()
 	}
 
 	shift.Except = append(slices.Clone(shift.Except), day)
@@ -169,8 +169,8 @@ func shiftFormOf(shift *desk.Shift, index string) shiftForm {
 		Index: index,
 		Staff: shift.Staff,
 		Place: shift.Location,
-		From:  padNightTime(rota.Clock(shift.From)),
-		To:    padNightTime(rota.Clock(shift.To)),
+		From:  padNightTime(rota.FormatTimeOfDay(shift.From)),
+		To:    padNightTime(rota.FormatTimeOfDay(shift.To)),
 	}
 
 	if shift.First == shift.Last && shift.First != 0 {

@@ -129,7 +129,7 @@ func (p *Pages) SwapShift(w http.ResponseWriter, r *http.Request, who *session.I
 			return refuse(err)
 		}
 		if shift == "" || with == "" {
-			return refuse(form.Wrong("Please choose one of your shifts, and a colleague.", "swap").Err())
+			return refuse(form.Invalid("Please choose one of your shifts, and a colleague.", "swap").Err())
 		}
 		if strings.Contains(with, "/") { // a colleague's shift rather than an account
 			with = department + "/" + with
@@ -143,7 +143,7 @@ func (p *Pages) SwapShift(w http.ResponseWriter, r *http.Request, who *session.I
 		return err
 	}
 	if a.Refused != nil || a.Reply.Seq == 0 {
-		return refuse(form.Wrong(a.OnPage(), "swap").Err())
+		return refuse(form.Invalid(a.OnPage(), "swap").Err())
 	}
 	return p.Done(w, r, rotaPath(r, department), a.OnPage())
 }

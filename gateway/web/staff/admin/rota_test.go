@@ -31,7 +31,7 @@ func TestRotaOnThePage(t *testing.T) {
 		ID:      "reference",
 		Name:    "Reference",
 		Default: true,
-		Hours:   rota.Always(),
+		Hours:   rota.AlwaysOpen(),
 	}})
 	for _, who := range []string{"ana", "ben"} {
 		if err := l.Store.Connect(who); err != nil {
@@ -99,7 +99,7 @@ func TestRotaPreview(t *testing.T) {
 		ID:      "reference",
 		Name:    "Reference",
 		Default: true,
-		Hours:   rota.Always(),
+		Hours:   rota.AlwaysOpen(),
 	}})
 
 	if err := l.Store.Connect("ben"); err != nil {
@@ -129,7 +129,7 @@ func TestBrowserRotaPreview(t *testing.T) {
 		ID:      "reference",
 		Name:    "Reference",
 		Default: true,
-		Hours:   rota.Always(),
+		Hours:   rota.AlwaysOpen(),
 	}})
 
 	s := stafftest.NewScreen(t, v)
@@ -152,7 +152,7 @@ func TestShiftsAreSwappedOnThePage(t *testing.T) {
 		ID:      "reference",
 		Name:    "Reference",
 		Default: true,
-		Hours:   rota.Always(),
+		Hours:   rota.AlwaysOpen(),
 	}})
 
 	importRota(l.As("lena"), "who,days,from,to\nana,tue,9,13\nben,wed,9,13\n").AssertContains(t, http.StatusOK, "2 added")
@@ -238,7 +238,7 @@ func TestBrowserBoardTellsOfShifts(t *testing.T) {
 		ID:      "reference",
 		Name:    "Reference",
 		Default: true,
-		Hours:   rota.Always(),
+		Hours:   rota.AlwaysOpen(),
 	}})
 
 	put := func(edition uint64, shifts ...desk.Shift) {
@@ -269,7 +269,7 @@ func TestRotaOnAClosedDay(t *testing.T) {
 		ID:      "reference",
 		Name:    "Reference",
 		Default: true,
-		Hours:   rota.Always(),
+		Hours:   rota.AlwaysOpen(),
 	}})
 
 	l.DoAsAdmin(&desk.SetSpecialHours{Department: "reference", Text: "9 September 2026 Staff day"})

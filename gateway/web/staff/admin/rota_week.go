@@ -189,7 +189,7 @@ func (data *rotaData) addGaps(w *rotaWeek, day *rotaDay, gaps []rota.Hours) (blo
 		gap := calendarBlock{Kind: gapBlock, From: h.From, To: h.To}
 		if data.MayChange {
 			gap.Link = fmt.Sprintf("%s&date=%s&from=%s&to=%s#panel",
-				data.Link(""), day.Date.Format(time.DateOnly), rota.Clock(h.From), rota.Clock(h.To))
+				data.Link(""), day.Date.Format(time.DateOnly), rota.FormatTimeOfDay(h.From), rota.FormatTimeOfDay(h.To))
 		}
 		blocks = append(blocks, gap)
 		w.Gaps = append(w.Gaps, rotaGap{Label: day.Date.Format("Mon ") + gap.Hours(), Link: gap.Link})
@@ -201,7 +201,7 @@ func (data *rotaData) addGaps(w *rotaWeek, day *rotaDay, gaps []rota.Hours) (blo
 // HourLabels returns the labels of the time axis.
 func (w *rotaWeek) HourLabels() (out []string) {
 	for minute := w.From; minute < w.To; minute += 60 {
-		out = append(out, rota.Clock(minute))
+		out = append(out, rota.FormatTimeOfDay(minute))
 	}
 	return out
 }

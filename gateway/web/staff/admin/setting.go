@@ -42,7 +42,7 @@ func (p *Pages) setSetting(
 	value, err := p.formManager(r, who).SetSetting(r.Context(), s, typed)
 	if err != nil && s.Label != "" { // show the form again with the submitted value
 		return p.Render(w, r, who, "setting", session.Page{Title: s.Label, Err: err, Data: &struct {
-			form.Mistake
+			form.ValidationError
 			Name string
 		}{Name: s.Name}})
 	}

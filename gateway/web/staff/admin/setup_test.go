@@ -23,7 +23,7 @@ func TestSetupPage(t *testing.T) {
 	})
 	l.As("rosa").Get("/setup").AssertContains(t, http.StatusOK, "7 of 9 steps left", "until an admin has an email address", "No department has opening hours yet.")
 
-	l.DoAsAdmin(&desk.SetDepartment{Department: desk.Department{ID: "maps", Name: "Maps", TimeZone: "UTC", Hours: rota.Always()}})
+	l.DoAsAdmin(&desk.SetDepartment{Department: desk.Department{ID: "maps", Name: "Maps", TimeZone: "UTC", Hours: rota.AlwaysOpen()}})
 	l.As("rosa").Get("/setup").AssertContains(t, http.StatusOK,
 		"6 of 9 steps left", "ends on 3 May 2027", "The last backup is from 2 March", "3 nodes vote", "No email has been sent recently", "Add the library’s website",
 		"You are not in a department", "See whether its machine is on")

@@ -24,7 +24,7 @@ type smsRow struct {
 
 // smsData is the template data for the list of numbers, and for one number.
 type smsData struct {
-	form.Mistake
+	form.ValidationError
 	Rows                  []smsRow
 	Typed                 adminops.SMSChange
 	Gateways, Departments []form.Choice

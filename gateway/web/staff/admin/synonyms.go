@@ -27,7 +27,7 @@ type FAQSearch interface {
 }
 
 type synonymsData struct {
-	form.Mistake
+	form.ValidationError
 	Text string
 	May  bool   // the user may edit the synonyms
 	Seen string // see form.Fingerprint
@@ -63,14 +63,14 @@ func (p *Pages) SetSynonyms(w http.ResponseWriter, r *http.Request, who *session
 	case p.isStaleForm(r, who, form.Fingerprint(stored)):
 		err = form.Stale("the synonyms")
 	case len(unpaired) > 0:
-		err = form.Wrong(invalidSynonymsText(text, unpaired), "text").Err()
+		err = form.Invalid(invalidSynonymsText(text, unpaired), "text").Err()
 	default:
 		_, err = p.Submit(r, who, &desk.SetSynonyms{Text: text})
 	}
 
 	if err != nil {
-		return p.showSynonyms(w, r, who, stored, text, session.Explain(err, func(*desk.Error) form.Mistake {
-			return form.Wrong("The list is too long: the limit is 32,000 characters.", "text")
+		return p.showSynonyms(w, r, who, stored, text, session.Explain(err, func(*desk.Error) form.ValidationError {
+			return form.Invalid("The list is too long: the limit is 32,000 characters.", "text")
 		}, desk.Invalid))
 	}
 	return p.Done(w, r, "/synonyms", "The synonyms were saved. Searches use them from now on.")

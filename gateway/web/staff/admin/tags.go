@@ -15,7 +15,7 @@ import (
 
 // tagsData is the template data for the page that renames and merges a department's tags.
 type tagsData struct {
-	form.Mistake
+	form.ValidationError
 	*desk.Department
 	MayChange bool
 	Choices   []form.Choice

@@ -16,7 +16,7 @@ import (
 
 // twoFactorData is the template data for the two-factor authentication page.
 type twoFactorData struct {
-	form.Mistake
+	form.ValidationError
 	On       *desk.SecondFactor // nil if not enabled
 	Recovery []string           // recovery codes, shown once
 	New      auth.Enrolment
@@ -69,10 +69,10 @@ func (p *Pages) SetTwoFactor(w http.ResponseWriter, r *http.Request, who *sessio
 	cmd, recovery, ok, err := p.Accounts.FirstCode(who.Account, sealed, r.PostFormValue("code"), p.Config.Now())
 	switch {
 	case err != nil: // the sealed secret is expired or invalid
-		formErr := form.Wrong("That took too long, so nothing was changed. Please start again.", "code").Err()
+		formErr := form.Invalid("That took too long, so nothing was changed. Please start again.", "code").Err()
 		return p.showTwoFactor(w, r, who, twoFactorData{}, formErr)
 	case !ok:
-		err = form.Wrong("That code isn’t right. Please try the next one that the app shows, and check your phone’s clock.", "code").Err()
+		err = form.Invalid("That code isn’t right. Please try the next one that the app shows, and check your phone’s clock.", "code").Err()
 	default:
 		err = p.Prove(w, r, who, auth.OwnSignIn, "confirm")
 	}

@@ -96,7 +96,7 @@ func TestShiftSubmittedTwice(t *testing.T) {
 	}
 }
 
-func TestFormsWarnOfLikelyMistakes(t *testing.T) {
+func TestFormsWarnOfLikelyValidationErrors(t *testing.T) {
 	lena := stafftest.NewLibrary(t).As("lena")
 	const dept = "/departments/reference"
 	for _, tt := range []struct{ path, fields, warning string }{

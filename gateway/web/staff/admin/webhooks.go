@@ -44,7 +44,7 @@ type webhookRow struct {
 }
 
 type webhooksData struct {
-	form.Mistake
+	form.ValidationError
 	Rows        []webhookRow
 	Typed       desk.NewWebhook
 	Kinds       []form.Choice

@@ -23,7 +23,7 @@ import (
 
 // widgetData is the template data for the Widget page.
 type widgetData struct {
-	form.Mistake
+	form.ValidationError
 	desk.Widget
 	URL         string // base URL for patrons
 	Library     string // name in the chat's header
@@ -163,8 +163,8 @@ func (p *Pages) ChangeSites(w http.ResponseWriter, r *http.Request, who *session
 	typed := form.Field(r, "site")
 	site := parseSiteOrigin(typed)
 	if site == "" {
-		mistake := form.Wrong("Enter a website such as www.library.example, one at a time.", "site")
-		return p.showWidget(w, r, who, widgetData{Typed: typed}, mistake.Err())
+		validationError := form.Invalid("Enter a website such as www.library.example, one at a time.", "site")
+		return p.showWidget(w, r, who, widgetData{Typed: typed}, validationError.Err())
 	}
 	return p.Perform(w, r, who, &desk.ChangeSites{Add: []string{site}}, back, site+" may show the chat.")
 }

@@ -83,7 +83,7 @@ func applyWidgetOptions(w *desk.Widget, values url.Values) error {
 		if setWidgetOption(&changed, field.name, form.Line(values.Get(field.name))) && changed.Validate() == nil {
 			*w = changed
 		} else if firstErr == nil {
-			firstErr = form.Wrong(field.message, field.name).Err()
+			firstErr = form.Invalid(field.message, field.name).Err()
 		}
 	}
 	return firstErr
@@ -129,10 +129,10 @@ func readLogo(r *http.Request) ([]byte, error) {
 	defer func() { _ = file.Close() }()
 
 	if header.Size > desk.MaxWidgetLogo {
-		return nil, form.Wrong(fmt.Sprintf("The logo can be up to %d KB.", desk.MaxWidgetLogo>>10), "logo").Err()
+		return nil, form.Invalid(fmt.Sprintf("The logo can be up to %d KB.", desk.MaxWidgetLogo>>10), "logo").Err()
 	}
 
-	notAnImage := form.Wrong("The logo must be a PNG, JPEG, GIF or WebP image.", "logo").Err()
+	notAnImage := form.Invalid("The logo must be a PNG, JPEG, GIF or WebP image.", "logo").Err()
 	stripped, err := photo.Strip(file)
 	if err != nil {
 		return nil, notAnImage

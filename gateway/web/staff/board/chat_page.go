@@ -154,7 +154,7 @@ func (b *Board) DropHeld(w http.ResponseWriter, r *http.Request, who *session.Id
 
 // commandFormData is the template data for a command's form.
 type commandFormData struct {
-	form.Mistake
+	form.ValidationError
 	Chat, Got uint64
 	Form      *formView
 }
@@ -205,7 +205,7 @@ func (b *Board) RunCommand(w http.ResponseWriter, r *http.Request, who *session.
 					x.Values = values[x.Var]
 				}
 			}
-			return b.showCommandForm(w, r, who, n, newFormView(r.PathValue("command"), f), form.Wrong(a.Text, failedField(a)).Err())
+			return b.showCommandForm(w, r, who, n, newFormView(r.PathValue("command"), f), form.Invalid(a.Text, failedField(a)).Err())
 		}
 	}
 

@@ -122,7 +122,7 @@ func TestBrowserTransferReason(t *testing.T) {
 		ID:      "reference",
 		Name:    "Reference",
 		Default: true,
-		Hours:   rota.Always(),
+		Hours:   rota.AlwaysOpen(),
 	}})
 	v.DoAsAdmin(&desk.SetSpecialHours{Department: "reference", Text: "9 September 2026 Staff day"})
 	v.DoAsAdmin(&desk.SetRota{Department: "reference", Shifts: []desk.Shift{{Staff: "ana", Days: 127, Every: 1, From: 540, To: 780}}})

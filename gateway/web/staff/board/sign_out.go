@@ -32,7 +32,7 @@ const (
 
 // signOutData is the template data for the handover page.
 type signOutData struct {
-	form.Mistake
+	form.ValidationError
 	Chats   []signOutChat
 	Helping []*desk.Chat // urgent chats of colleagues
 	Alone   bool         // no colleague is available to take over
@@ -351,7 +351,7 @@ func (b *Board) SignOutWithChats(w http.ResponseWriter, r *http.Request, who *se
 }
 
 // signOutError converts a rejected handover into a form error.
-func (b *Board) signOutError(ctx context.Context, refused *desk.Error, notesSaved bool) form.Mistake {
+func (b *Board) signOutError(ctx context.Context, refused *desk.Error, notesSaved bool) form.ValidationError {
 	still := " You are still signed in, and nothing was changed."
 	if notesSaved {
 		still = " You are still signed in. Your notes were saved, but nothing was handed over."
@@ -371,5 +371,5 @@ func (b *Board) signOutError(ctx context.Context, refused *desk.Error, notesSave
 	case desk.NeedsEmail:
 		return form.Conflict("The patron’s email address was removed. Please choose again."+still, field)
 	}
-	return form.Wrong(wording.RefusalSentence(refused)+still, field)
+	return form.Invalid(wording.RefusalSentence(refused)+still, field)
 }

@@ -56,7 +56,7 @@ func notePlace(field string) (conversation console.Conversation, ok bool) {
 
 // saveHandoverNotes adds the form's notes, while the user still has access to their chats and
 // tickets. It removes saved notes from the form, which may be shown again, and stops at a refused one.
-func (b *Board) saveHandoverNotes(r *http.Request, who *session.Identity) (saved bool, refused form.Mistake, err error) {
+func (b *Board) saveHandoverNotes(r *http.Request, who *session.Identity) (saved bool, refused form.ValidationError, err error) {
 	for _, field := range slices.Sorted(maps.Keys(r.PostForm)) {
 		conversation, ok := notePlace(field)
 		text := form.Text(r.PostFormValue(field))
@@ -80,7 +80,7 @@ func (b *Board) saveHandoverNotes(r *http.Request, who *session.Identity) (saved
 			return saved, refused, err
 		}
 		if a.Failed || a.Refused != nil {
-			return saved, form.Wrong(a.OnPage()+" Your shift has not ended.", field), nil
+			return saved, form.Invalid(a.OnPage()+" Your shift has not ended.", field), nil
 		}
 
 		r.PostForm.Del(field)

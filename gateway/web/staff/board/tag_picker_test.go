@@ -22,7 +22,7 @@ func TestBrowserTagsByTyping(t *testing.T) {
 		ID:      "reference",
 		Name:    "Reference",
 		Default: true,
-		Hours:   rota.Always(),
+		Hours:   rota.AlwaysOpen(),
 		Tags:    []string{"card and account", "Éditions anciennes", "local history", "local newspapers", "printing", "renewals"},
 	}})
 	n := v.OpenChat("p1", "Mia", "Who built the bridge?")
@@ -70,7 +70,7 @@ func TestBrowserTagsBySearchAndClick(t *testing.T) {
 		ID:      "reference",
 		Name:    "Reference",
 		Default: true,
-		Hours:   rota.Always(),
+		Hours:   rota.AlwaysOpen(),
 		Tags:    []string{"printing", "renewals"},
 	}})
 	s, chats := startShift(t, v, "Mia")
@@ -89,7 +89,7 @@ func TestBrowserTagsBySearchAndClick(t *testing.T) {
 
 func TestBrowserTypedTagsExplainCommas(t *testing.T) {
 	v := stafftest.NewLive(t)
-	v.DoAsAdmin(&desk.SetDepartment{Department: desk.Department{ID: "reference", Name: "Reference", Default: true, Hours: rota.Always()}})
+	v.DoAsAdmin(&desk.SetDepartment{Department: desk.Department{ID: "reference", Name: "Reference", Default: true, Hours: rota.AlwaysOpen()}})
 	n := v.OpenChat("p1", "Mia", "Who built the bridge?")
 	v.Do("ana", &desk.ClaimChat{Chat: n})
 	v.Do("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "Anna Quill, in 1921."})

@@ -78,7 +78,7 @@ func (c Colleagues) Choices(selected ...string) (out []form.Choice) {
 }
 
 // Colleague resolves a staff picker to an account. A name typed into field takes precedence over
-// chosen. An unknown or ambiguous name yields a form.Mistake for errField.
+// chosen. An unknown or ambiguous name yields a form.ValidationError for errField.
 func (s *Service) Colleague(
 	r *http.Request, who *Identity, field, errField, chosen string,
 ) (account string, err error) {
@@ -100,7 +100,7 @@ func findColleague(rd desk.Reader, typed, errField string) (account string, err 
 	found, _ := colleague.Match(typed, rd.StaffList())
 	switch len(found) {
 	case 0:
-		return "", form.Wrong(fmt.Sprintf("No colleague is called “%s”.", typed), errField).Err()
+		return "", form.Invalid(fmt.Sprintf("No colleague is called “%s”.", typed), errField).Err()
 	case 1:
 		return found[0].Account, nil
 	}
@@ -109,5 +109,5 @@ func findColleague(rd desk.Reader, typed, errField string) (account string, err 
 	for _, member := range found[:min(3, len(found))] {
 		names = append(names, member.Name+" ("+member.Account+")")
 	}
-	return "", form.Wrong(fmt.Sprintf("More than one colleague is called “%s”: %s. Please enter a username.", typed, strings.Join(names, ", ")), errField).Err()
+	return "", form.Invalid(fmt.Sprintf("More than one colleague is called “%s”: %s. Please enter a username.", typed, strings.Join(names, ", ")), errField).Err()
 }

@@ -18,7 +18,7 @@ const DirectoryAccount = "directory account"
 const JoinDirectoryPath = "/devices/directory"
 
 type linkDirectoryData struct {
-	form.Mistake
+	form.ValidationError
 	Login string // as typed
 	Roles bool   // roles are derived from directory groups
 }
@@ -65,7 +65,7 @@ func (s *Service) JoinDirectory(w http.ResponseWriter, r *http.Request, who *Ide
 		return s.NotDone(w, r, "/devices", linkRefusalText(e, DirectoryAccount))
 	}
 
-	wrong := form.Wrong("That username and password don’t match a staff account in the directory. Nothing was linked.", "theirs")
+	wrong := form.Invalid("That username and password don’t match a staff account in the directory. Nothing was linked.", "theirs")
 	return s.showLinkDirectory(w, r, who, attempt.Username, s.authError(w, r, err, wrong))
 }
 

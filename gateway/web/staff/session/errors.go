@@ -76,8 +76,8 @@ func NotFound(text string) error { return web.NewProblem(http.StatusNotFound, we
 func PageNotFound() error { return NotFound("There is no page at this URL.") }
 
 // Explain uses describe to turn a desk.Error with one of the given codes into a form error. It
-// returns err unchanged if it does not match or describe returns an empty Mistake.
-func Explain(err error, describe func(*desk.Error) form.Mistake, codes ...desk.ErrorCode) error {
+// returns err unchanged if it does not match or describe returns an empty ValidationError.
+func Explain(err error, describe func(*desk.Error) form.ValidationError, codes ...desk.ErrorCode) error {
 	if e := Refusal(err, codes...); e != nil {
 		return cmp.Or(describe(e).Err(), err)
 	}

@@ -48,7 +48,7 @@ func (s *Service) NotDone(w http.ResponseWriter, r *http.Request, to, text strin
 // NothingChanged redirects with a validation error as the flash message. Any other error is
 // returned unchanged.
 func (s *Service) NothingChanged(w http.ResponseWriter, r *http.Request, to string, err error) error {
-	var wrong form.Mistake
+	var wrong form.ValidationError
 	if err := wrong.Take(err); err != nil {
 		return err
 	}

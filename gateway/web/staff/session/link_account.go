@@ -32,7 +32,7 @@ type linkOffer struct {
 
 // linkAccountData is the template data for the confirmation form.
 type linkAccountData struct {
-	form.Mistake
+	form.ValidationError
 	Provider string
 	Offer    string // sealed
 	Theirs   *desk.AdmitIdentity

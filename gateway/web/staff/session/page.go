@@ -29,7 +29,7 @@ type Page struct {
 	Reauth  ReauthForm // data for the "proof" template; filled in if Confirm is set
 	Data    any
 	// Err is the reason a form was rejected. A validation error is displayed if Data embeds
-	// form.Mistake. Render returns any other error.
+	// form.ValidationError. Render returns any other error.
 	Err error
 }
 

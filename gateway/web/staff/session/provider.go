@@ -242,5 +242,5 @@ func (s *Service) showOIDCError(w http.ResponseWriter, r *http.Request, state oi
 	if state.Join != "" || state.Anew {
 		return s.NotDone(w, r, state.Next, text)
 	}
-	return s.showSignIn(w, r, signInData{Next: state.Next}, form.Wrong(text, "").Err())
+	return s.showSignIn(w, r, signInData{Next: state.Next}, form.Invalid(text, "").Err())
 }

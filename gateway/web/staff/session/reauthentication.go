@@ -72,7 +72,7 @@ func currentPage(r *http.Request) string {
 }
 
 // Prove verifies that the form has the credentials required for change c. Missing or wrong
-// credentials yield a form.Mistake.
+// credentials yield a form.ValidationError.
 func (s *Service) Prove(w http.ResponseWriter, r *http.Request, who *Identity, c auth.Change, field string) error {
 	password := r.PostFormValue(field)
 	codes := auth.TwoFactorCodes{Code: r.PostFormValue("present"), Next: r.PostFormValue("present2")}
@@ -85,13 +85,13 @@ func (s *Service) Prove(w http.ResponseWriter, r *http.Request, who *Identity, c
 	case err != nil:
 		return err
 	case f.SignIn && password == "":
-		return form.Wrong("Please confirm that it’s you. Nothing was changed.", field).Err()
+		return form.Invalid("Please confirm that it’s you. Nothing was changed.", field).Err()
 	case f.Code && codes.Code == "":
-		return form.Wrong("Please type a code from your app, too. Nothing was changed.", "present").Err()
+		return form.Invalid("Please type a code from your app, too. Nothing was changed.", "present").Err()
 	}
 
 	if f.SignIn {
-		wrong := form.Wrong("That isn’t your password. Nothing was changed.", field)
+		wrong := form.Invalid("That isn’t your password. Nothing was changed.", field)
 		name, _, err := s.checkPassword(r, who.Account, password)
 		if err != nil {
 			return s.authError(w, r, err, wrong)
@@ -104,7 +104,7 @@ func (s *Service) Prove(w http.ResponseWriter, r *http.Request, who *Identity, c
 	if f.Code {
 		attempt := auth.WebAttempt{From: s.Server.Address(r), Browser: s.browser(r)}
 		if err := s.Accounts.TwoFactor(r.Context(), secondFactors{s}, who.Account, codes, attempt, s.Config.Now()); err != nil {
-			return s.authError(w, r, err, form.Wrong("That code isn’t right, or it was used before. Please try the next one that your app shows.", "present"))
+			return s.authError(w, r, err, form.Invalid("That code isn’t right, or it was used before. Please try the next one that your app shows.", "present"))
 		}
 	}
 
@@ -147,7 +147,7 @@ type pendingForm struct {
 
 // confirmData is the template data for the reauthentication page.
 type confirmData struct {
-	form.Mistake
+	form.ValidationError
 	pendingForm
 	Sealed string // the pendingForm
 }
@@ -174,7 +174,7 @@ func (s *Service) RequireReauth(h Handler) Handler {
 			return h(w, r, who)
 		}
 		if !prompted {
-			err = new(form.Mistake).Take(err) // show no validation error on the first prompt
+			err = new(form.ValidationError).Take(err) // show no validation error on the first prompt
 		}
 
 		return s.showConfirm(w, r, who, pending, Page{Status: http.StatusForbidden, Err: err})

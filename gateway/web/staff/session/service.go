@@ -7,7 +7,7 @@
 // decision.
 //
 // To reject a form, a handler renders it again with the error in Page.Err. Validation errors
-// (form.Mistake) appear in the form, and any other error produces an error page.
+// (form.ValidationError) appear in the form, and any other error produces an error page.
 package session
 
 import (

@@ -19,7 +19,7 @@ import (
 )
 
 type signInData struct {
-	form.Mistake
+	form.ValidationError
 	Next     string
 	Username string
 	Link     string // token of a link that bypasses sign-in throttling
@@ -69,7 +69,7 @@ func (s *Service) SignInByLink(w http.ResponseWriter, r *http.Request, who *Iden
 	data := signInData{Link: r.PathValue("token")}
 	data.Username = s.Accounts.WaitLinkOf(data.Link, s.Config.Now())
 	if data.Username == "" {
-		formErr := form.Wrong("This link has expired, or is incomplete. You can sign in here anyway.", "").Err()
+		formErr := form.Invalid("This link has expired, or is incomplete. You can sign in here anyway.", "").Err()
 		return s.showSignIn(w, r, signInData{}, formErr)
 	}
 
@@ -132,7 +132,7 @@ func (s *Service) SignIn(w http.ResponseWriter, r *http.Request, who *Identity) 
 			advice += " You may need your username instead of your email address."
 		}
 
-		wrong := form.Wrong("That username or password isn't right. "+advice, "password")
+		wrong := form.Invalid("That username or password isn't right. "+advice, "password")
 		return s.showSignIn(w, r, data, s.authError(w, r, err, wrong))
 	}
 	if err := s.closePreviousSession(r, who); err != nil {
@@ -144,13 +144,13 @@ func (s *Service) SignIn(w http.ResponseWriter, r *http.Request, who *Identity) 
 
 // authError converts an authentication failure to a form error: wrong for bad credentials, or a
 // message about denied access, an LDAP outage or throttling.
-func (s *Service) authError(w http.ResponseWriter, r *http.Request, err error, wrong form.Mistake) error {
+func (s *Service) authError(w http.ResponseWriter, r *http.Request, err error, wrong form.ValidationError) error {
 	var f *auth.Failure
 	switch {
 	case !errors.As(err, &f):
 		return err
 	case auth.Refused(f.Err) != nil && f.Condition == auth.NotAuthorized:
-		return form.Wrong(accessDeniedText(auth.Refused(f.Err), DirectoryAccount, signon.Person{}), "").Err()
+		return form.Invalid(accessDeniedText(auth.Refused(f.Err), DirectoryAccount, signon.Person{}), "").Err()
 	case f.Condition == auth.NotAuthorized:
 		return wrong.Err()
 	case Refusal(f.Err, desk.NoQuorum, desk.Stopping) != nil:
@@ -169,7 +169,7 @@ func (s *Service) authError(w http.ResponseWriter, r *http.Request, err error, w
 	if wait > time.Minute {
 		minutes = wording.DurationInWords(wait + time.Minute - 1)
 	}
-	return form.TooOften("Too many attempts. Please wait " + minutes + ", then try again.").Err()
+	return form.RateLimited("Too many attempts. Please wait " + minutes + ", then try again.").Err()
 }
 
 // checkPassword verifies a web password and returns the account and the sign-in method. Failures
@@ -212,11 +212,11 @@ func (p passwords) WebPassword(ctx context.Context, name string) (hash string, e
 }
 
 // NewPassword checks and hashes a new password that was typed twice. If it isn't acceptable the
-// error is a form.Mistake.
+// error is a form.ValidationError.
 func NewPassword(r *http.Request) (phc string, err error) {
 	first := r.PostFormValue("password")
 	if first != r.PostFormValue("again") {
-		return "", form.Wrong("The passwords don’t match. Please enter them again.", "again").Err()
+		return "", form.Invalid("The passwords don’t match. Please enter them again.", "again").Err()
 	}
 
 	phc, err = auth.HashWebPassword(first)
@@ -234,5 +234,5 @@ func NewPassword(r *http.Request) (phc string, err error) {
 		why = "A password can't have control characters such as a line break."
 	}
 
-	return "", form.Wrong(why, "password").Err()
+	return "", form.Invalid(why, "password").Err()
 }

@@ -17,7 +17,7 @@ const TwoFactorPath = "/second-step"
 
 // codeData is the template data for the two-factor prompt.
 type codeData struct {
-	form.Mistake
+	form.ValidationError
 	Pass string // proof of the first factor, from auth.Service.NewPass
 	Next string
 	Two  bool // two consecutive TOTP codes are required
@@ -61,16 +61,16 @@ func (s *Service) SignInCode(w http.ResponseWriter, r *http.Request, _ *Identity
 	data := codeData{Pass: r.PostFormValue("pass"), Next: OwnPath(r.PostFormValue("next"))}
 	name, method, _ := strings.Cut(s.Accounts.CheckPass(data.Pass, s.Config.Now()), "/")
 	if name == "" {
-		formErr := form.Wrong("That took too long. Please sign in again.", "").Err()
+		formErr := form.Invalid("That took too long. Please sign in again.", "").Err()
 		return s.showSignIn(w, r, signInData{Next: data.Next}, formErr)
 	}
 
 	codes := auth.TwoFactorCodes{Code: r.PostFormValue("code"), Next: r.PostFormValue("code2")}
 	attempt := auth.WebAttempt{From: s.Server.Address(r), Browser: s.browser(r)}
 	if err := s.Accounts.TwoFactor(r.Context(), secondFactors{s}, name, codes, attempt, s.Config.Now()); err != nil {
-		wrong := form.Wrong("That code isn’t right, or it was used before. Please try the next one that your app shows.", "code")
+		wrong := form.Invalid("That code isn’t right, or it was used before. Please try the next one that your app shows.", "code")
 		if codes.Next != "" {
-			wrong = form.Wrong("These two codes aren’t consecutive, or they were used before. Please start again with the code that your app shows now.", "code")
+			wrong = form.Invalid("These two codes aren’t consecutive, or they were used before. Please start again with the code that your app shows now.", "code")
 		}
 		return s.showCode(w, r, name, data, s.authError(w, r, err, wrong))
 	}

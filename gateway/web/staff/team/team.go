@@ -29,7 +29,7 @@ type Page struct{ *session.Service }
 func New(s *session.Service) Page { return Page{s} }
 
 type pageData struct {
-	form.Mistake
+	form.ValidationError
 	directory
 	Open *conversation // nil if there is none to show
 	Text string        // of a rejected message
@@ -107,7 +107,7 @@ func (p Page) Send(w http.ResponseWriter, r *http.Request, who *session.Identity
 	wantsReceipt := r.PostFormValue("receipt") == "json"
 	text := form.Text(r.PostFormValue("text"))
 	if strings.TrimSpace(text) == "" {
-		return p.show(w, r, who, form.Wrong("Enter a message.", "text").Err())
+		return p.show(w, r, who, form.Invalid("Enter a message.", "text").Err())
 	}
 
 	id := "web-" + form.Fingerprint(r.PostFormValue("key"))
@@ -118,7 +118,7 @@ func (p Page) Send(w http.ResponseWriter, r *http.Request, who *session.Identity
 
 	result, err := p.Submit(r, who, cmd)
 	if refused, ok := errors.AsType[*desk.Error](err); ok && !desk.Undecided(err) && !wantsReceipt {
-		return p.show(w, r, who, form.Wrong("Not sent. "+wording.RefusalSentence(refused), "text").Err())
+		return p.show(w, r, who, form.Invalid("Not sent. "+wording.RefusalSentence(refused), "text").Err())
 	}
 	if err != nil {
 		return err

@@ -29,7 +29,7 @@ func absentOwnerName(rd desk.Reader, t *desk.Ticket) string {
 
 // awayData is the template data for the out-of-office form.
 type awayData struct {
-	form.Mistake
+	form.ValidationError
 	Away       string // formatted return date; "" if not away
 	Back       string // return date as YYYY-MM-DD
 	Tomorrow   string
@@ -155,18 +155,18 @@ func (p *Pages) SetAway(w http.ResponseWriter, r *http.Request, who *session.Ide
 
 		day, ok := formDate(r)
 		if !ok {
-			return p.showAway(w, r, who, form.Wrong(wrongDay, "date").Err())
+			return p.showAway(w, r, who, form.Invalid(wrongDay, "date").Err())
 		}
 		cmd.OutOfOffice.Until = desk.TimeOf(time.Date(day.Year(), day.Month(), day.Day(), 0, 0, 0, 0, zone))
 		message = "Saved. " + isBack + " on " + day.Format(longDateLayout) + "."
 	}
 
 	if _, err := p.Submit(r, who, cmd); err != nil {
-		return p.showAway(w, r, who, session.Explain(err, func(e *desk.Error) form.Mistake {
+		return p.showAway(w, r, who, session.Explain(err, func(e *desk.Error) form.ValidationError {
 			if e.Field == desk.FieldUntil {
-				return form.Wrong(wrongDay, "date")
+				return form.Invalid(wrongDay, "date")
 			}
-			return form.Wrong("That colleague can’t answer tickets. Choose another deputy.", "deputy")
+			return form.Invalid("That colleague can’t answer tickets. Choose another deputy.", "deputy")
 		}, desk.Invalid, desk.NotFound))
 	}
 

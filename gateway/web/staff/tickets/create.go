@@ -15,7 +15,7 @@ import (
 
 // newTicketData is the form for creating a ticket manually, for a phone or walk-in question.
 type newTicketData struct {
-	form.Mistake
+	form.ValidationError
 	ticketops.NewTicket
 	Departments []desk.DepartmentView
 	Colleagues  session.Colleagues
@@ -60,7 +60,7 @@ func (p *Pages) showNewTicket(
 	}
 	if isSuperseded(formErr) {
 		data.Superseded = true
-		formErr = form.Wrong("Not created: you changed, sent or discarded this draft in another window.", "").Err()
+		formErr = form.Invalid("Not created: you changed, sent or discarded this draft in another window.", "").Err()
 	}
 
 	page := session.Page{Title: "Create ticket", Section: "/tickets", Scripts: []string{"newticket.js"}, Data: &data, Err: formErr}
@@ -105,7 +105,7 @@ func (p *Pages) Create(w http.ResponseWriter, r *http.Request, who *session.Iden
 		cmd.Draft = draftVersion(r)
 	}
 	if hasMissingFile(r) {
-		return p.showNewTicket(w, r, who, cmd, form.Wrong(missingFileMessage, "").Err())
+		return p.showNewTicket(w, r, who, cmd, form.Invalid(missingFileMessage, "").Err())
 	}
 
 	to, err := p.Colleague(r, who, "colleague", "colleague", r.PostFormValue("to"))
@@ -120,7 +120,7 @@ func (p *Pages) Create(w http.ResponseWriter, r *http.Request, who *session.Iden
 
 	check, err := p.checkAudience(r, who, 0, cmd.Answer)
 	if check.mustAsk() {
-		err = form.Wrong("Not created yet: "+check.Question(), "answer").Err()
+		err = form.Invalid("Not created yet: "+check.Question(), "answer").Err()
 	}
 	if err != nil {
 		return p.showNewTicket(w, r, who, cmd, err)
@@ -160,15 +160,15 @@ func (p *Pages) Create(w http.ResponseWriter, r *http.Request, who *session.Iden
 
 // explainCreate converts the refusal of a new ticket to a validation error.
 func explainCreate(cmd ticketops.NewTicket, err error) error {
-	return session.Explain(err, func(e *desk.Error) form.Mistake {
+	return session.Explain(err, func(e *desk.Error) form.ValidationError {
 		switch {
 		case e.Field == desk.FieldSubject && cmd.Subject == "":
-			return form.Wrong("Enter a question or a subject.", "")
+			return form.Invalid("Enter a question or a subject.", "")
 		case e.Field == desk.FieldAnswer && cmd.Answer == "":
-			return form.Wrong("Write a reply, or remove the files and Cc addresses.", "answer")
+			return form.Invalid("Write a reply, or remove the files and Cc addresses.", "answer")
 		case e.Code == desk.NeedsEmail:
-			return form.Wrong("Add the patron’s email address to send a reply.", "email")
+			return form.Invalid("Add the patron’s email address to send a reply.", "email")
 		}
-		return form.Wrong(wording.RefusalSentence(e), "")
+		return form.Invalid(wording.RefusalSentence(e), "")
 	}, desk.Invalid, desk.NotFound, desk.NeedsEmail, desk.NotAllowed, desk.Busy)
 }

@@ -80,7 +80,7 @@ func (p *Pages) Forward(w http.ResponseWriter, r *http.Request, who *session.Ide
 	f := &forwardForm{ForwardDraft: postedForward(r)}
 	typed := replyForm{Forward: f, box: "forward", Typed: f.Text, version: f.Version}
 	if f.MissingFile {
-		typed.Mistake = form.Wrong(missingFileMessage, "")
+		typed.ValidationError = form.Invalid(missingFileMessage, "")
 		return p.showTicket(w, r, who, n, typed)
 	}
 
@@ -100,11 +100,11 @@ func (p *Pages) Forward(w http.ResponseWriter, r *http.Request, who *session.Ide
 	}
 	if own, ok := errors.AsType[*ticketops.OwnAddressError](err); ok {
 		f.OfferTransfer = true
-		typed.Mistake = form.Wrong("Not forwarded: "+own.Address+" is one of this desk’s own addresses.", "")
+		typed.ValidationError = form.Invalid("Not forwarded: "+own.Address+" is one of this desk’s own addresses.", "")
 		return p.showTicket(w, r, who, n, typed)
 	}
 	if e := session.Refusal(err, desk.Invalid, desk.Busy, desk.NotFound); e != nil && e.Field != desk.FieldTicket {
-		typed.Mistake = form.Wrong("Not forwarded: "+wording.Refusal(e, nil)+".", "")
+		typed.ValidationError = form.Invalid("Not forwarded: "+wording.Refusal(e, nil)+".", "")
 		return p.showTicket(w, r, who, n, typed)
 	}
 	if err != nil {

@@ -51,12 +51,12 @@ type outboxData struct {
 
 	Compose *DemoEmail // nil outside the demo
 	Phone   *phoneView // nil outside the demo
-	form.Mistake
+	form.ValidationError
 }
 
 // mailData is the template data for one outgoing email.
 type mailData struct {
-	form.Mistake
+	form.ValidationError
 	mailRow
 	From     string
 	Text     string
@@ -221,12 +221,12 @@ func (p *Pages) ReplyAsPatron(w http.ResponseWriter, r *http.Request, who *sessi
 		return &desk.Error{Code: desk.NotFound, Field: desk.FieldMail}
 	}
 	if m.State != desk.OutSent { // the page is stale, or the email is still in its undo window
-		return p.showMail(w, r, who, m, mailData{Mistake: form.Conflict("", "")}, nil)
+		return p.showMail(w, r, who, m, mailData{ValidationError: form.Conflict("", "")}, nil)
 	}
 
 	text := form.Text(r.PostFormValue("text"))
 	if text == "" || len(text) > desk.MaxBody {
-		wrong := form.Wrong("Enter the patron’s reply, up to 32,000 characters.", "text")
+		wrong := form.Invalid("Enter the patron’s reply, up to 32,000 characters.", "text")
 		return p.showMail(w, r, who, m, mailData{Draft: text}, wrong.Err())
 	}
 	if err := p.deps.Replier.Reply(r.Context(), m.ID, text); err != nil {

@@ -39,7 +39,7 @@ func (p *Pages) EmailLibrary(w http.ResponseWriter, r *http.Request, who *sessio
 		Text:    form.Text(r.PostFormValue("text")),
 	}
 	reject := func(message, field string) error {
-		wrong := form.Wrong(message, field)
+		wrong := form.Invalid(message, field)
 		return p.showOutbox(w, r, who, email, wrong.Err())
 	}
 

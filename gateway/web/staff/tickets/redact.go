@@ -18,7 +18,7 @@ import (
 
 // redactData is the template data for the redaction page.
 type redactData struct {
-	form.Mistake
+	form.ValidationError
 	Ticket uint64
 	Back   uint64 // the ticket whose page shows it
 	Word   string
@@ -79,7 +79,7 @@ func (p *Pages) Redact(w http.ResponseWriter, r *http.Request, who *session.Iden
 	if preview != nil {
 		switch problem, ok := choice.Check(preview); {
 		case problem != "":
-			return p.showRedact(w, r, who, n, form.Wrong(problem, "").Err())
+			return p.showRedact(w, r, who, n, form.Invalid(problem, "").Err())
 		case !ok:
 			return p.showRedact(w, r, who, n, nil)
 		}
@@ -87,7 +87,7 @@ func (p *Pages) Redact(w http.ResponseWriter, r *http.Request, who *session.Iden
 
 	result, err := p.ops(r, who).Redact(r.Context(), n, word, r.PostFormValue("item"), choice)
 	if problem, ok := errors.AsType[ticketops.RedactionProblem](err); ok {
-		return p.showRedact(w, r, who, n, form.Wrong(problem.Error(), "word").Err())
+		return p.showRedact(w, r, who, n, form.Invalid(problem.Error(), "word").Err())
 	}
 
 	done := wording.TicketRedacted(result) + choice.Remains(preview)

@@ -45,7 +45,7 @@ func (t *ticketData) dropSuperseded() {
 		message = "Not sent: you already sent or discarded this draft in another window."
 	}
 
-	t.replyForm = replyForm{Mistake: form.Wrong(message, ""), box: posted.box, seen: posted.seen, superseded: true}
+	t.replyForm = replyForm{ValidationError: form.Invalid(message, ""), box: posted.box, seen: posted.seen, superseded: true}
 	if !strings.Contains(text, posted.Typed) {
 		t.OlderText = posted.Typed
 	}

@@ -84,7 +84,7 @@ type ticketData struct {
 
 // replyForm holds a submitted reply, so that the form can be shown again after a rejection.
 type replyForm struct {
-	form.Mistake
+	form.ValidationError
 	Forward            *forwardForm // shown instead of the reply box
 	Typed              string
 	Audience           audienceCheck

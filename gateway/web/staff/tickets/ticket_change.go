@@ -43,18 +43,18 @@ func (p *Pages) Reply(w http.ResponseWriter, r *http.Request, who *session.Ident
 	}
 	if missed {
 		typed.explicitRecipients = true // with none ticked
-		typed.Mistake = form.Wrong("Not sent yet: check who this draft is for.", "")
+		typed.ValidationError = form.Invalid("Not sent yet: check who this draft is for.", "")
 		return p.showTicket(w, r, who, n, typed)
 	}
 
 	typed.recipients, typed.explicitRecipients = formRecipients(r)
 	if typed.explicitRecipients && len(typed.recipients) == 0 {
-		typed.Mistake = form.Wrong("Not sent: select at least one recipient.", "")
+		typed.ValidationError = form.Invalid("Not sent: select at least one recipient.", "")
 		return p.showTicket(w, r, who, n, typed)
 	}
 
 	if typed.MissingFile {
-		typed.Mistake = form.Wrong(missingFileMessage, "")
+		typed.ValidationError = form.Invalid(missingFileMessage, "")
 		return p.showTicket(w, r, who, n, typed)
 	}
 	if startsForward(r, typed) {
@@ -67,7 +67,7 @@ func (p *Pages) Reply(w http.ResponseWriter, r *http.Request, who *session.Ident
 	}
 	if typed.Audience.mustAsk() {
 		typed.seen = seenSeq(r)
-		typed.Mistake = form.Wrong("Not sent yet: "+typed.Audience.Question(), "")
+		typed.ValidationError = form.Invalid("Not sent yet: "+typed.Audience.Question(), "")
 		return p.showTicket(w, r, who, n, typed)
 	}
 
@@ -91,21 +91,21 @@ func (p *Pages) Reply(w http.ResponseWriter, r *http.Request, who *session.Ident
 	}
 	if errors.Is(err, ticketops.ErrDoubtfulPatron) {
 		typed.doubtfulPatron = true
-		typed.Mistake = form.Wrong("Not sent: the sender isn’t verified. If the address is right, tick “Send to this address anyway”.", "")
+		typed.ValidationError = form.Invalid("Not sent: the sender isn’t verified. If the address is right, tick “Send to this address anyway”.", "")
 		return p.showTicket(w, r, who, n, typed)
 	}
 
 	if own, ok := errors.AsType[*ticketops.OwnAddressError](err); ok {
-		typed.Mistake = form.Wrong("Not sent: "+own.Address+" is one of this desk’s own addresses.", "")
+		typed.ValidationError = form.Invalid("Not sent: "+own.Address+" is one of this desk’s own addresses.", "")
 		return p.showTicket(w, r, who, n, typed)
 	}
 
 	e := session.Refusal(err, desk.Invalid, desk.NeedsEmail, desk.Busy, desk.NotFound, desk.NewerMessage)
 	if e != nil && e.Field != desk.FieldTicket {
-		typed.Mistake = form.Wrong("Not sent: "+wording.Refusal(e, nil)+".", "")
+		typed.ValidationError = form.Invalid("Not sent: "+wording.Refusal(e, nil)+".", "")
 		if e.Code == desk.NewerMessage {
 			typed.seen = answer.Seen
-			typed.Mistake = form.Wrong("Not sent yet: there is new activity on this ticket. Review it, then click Send again.", "")
+			typed.ValidationError = form.Invalid("Not sent yet: there is new activity on this ticket. Review it, then click Send again.", "")
 		}
 		return p.showTicket(w, r, who, n, typed)
 	}

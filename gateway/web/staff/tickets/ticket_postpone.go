@@ -53,7 +53,7 @@ func (p *Pages) readOffList(rd desk.Reader, t *ticketData) {
 // snoozeOptions returns suggested snooze dates on which the department is open.
 func (p *Pages) snoozeOptions(rd desk.Reader, department string) (out []snoozeOption) {
 	d := readDepartment(rd, department)
-	special := rota.SpecialOf(rd, department)
+	special := rota.SpecialHoursOf(rd, department)
 	today := p.Now().Std().In(p.Zone(rd, department))
 	daysToMonday := 1 + (7-int(today.Weekday()))%7
 
