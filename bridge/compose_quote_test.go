@@ -11,7 +11,7 @@ import (
 )
 
 // A department's NoQuote policy omits the patron's message from replies.
-func TestADepartmentMayLeaveTheQuestionOut(t *testing.T) {
+func TestDepartmentCanDisableQuoting(t *testing.T) {
 	r := newRig(t)
 	ticket := r.desk.Ask("Alice", "alice@patron.test", "May I renew?")
 	r.b.composePending(t.Context())

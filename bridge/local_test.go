@@ -14,7 +14,7 @@ import (
 )
 
 // SMTP and IMAP servers can be added to the configuration and removed without a restart.
-func TestTheConfiguredAccountChanges(t *testing.T) {
+func TestConfiguredAccountIsReloaded(t *testing.T) {
 	a := newRig(t)
 	b := newRig(t)
 	l, err := net.Listen("tcp", "127.0.0.1:0")

@@ -153,7 +153,7 @@ func TestRefusedSignInDoesNotLoop(t *testing.T) {
 }
 
 // A Google account can send with an app password, a desktop OAuth client or a service account.
-func TestWaysToSignInAtGoogle(t *testing.T) {
+func TestGoogleSignInMethods(t *testing.T) {
 	for name, tc := range map[string]struct {
 		signIn desk.MailSignIn
 		typed  func(*mailtest.Google) desk.MailSecrets

@@ -25,7 +25,7 @@ func failing(k smtpclient.Kind, why string) step {
 	return step{err: &smtpclient.Error{Kind: k, Why: why}}
 }
 
-func TestSent(t *testing.T) {
+func TestSentMail(t *testing.T) {
 	r := newRig(t)
 	s := r.script(took("4B3F"))
 	ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
@@ -61,7 +61,7 @@ func TestAnswersAreHeld(t *testing.T) {
 
 // The kind of SMTP failure decides whether to retry the message, mark the address as failed or pause
 // the account.
-func TestFailures(t *testing.T) {
+func TestDeliveryFailures(t *testing.T) {
 	t.Run("later: it is tried again after a while", func(t *testing.T) {
 		r := newRig(t)
 		s := r.script(failing(smtpclient.Later, "450 greylisted"))

@@ -77,7 +77,7 @@ func TestCallsForHelpGoOut(t *testing.T) {
 
 // A new leader fires overdue timers immediately, so a call for help can be committed before the bridge
 // subscribes to events. It must still be sent.
-func TestACallForHelpAtTheStartOfATerm(t *testing.T) {
+func TestHelpCallAtStartOfLeaderTerm(t *testing.T) {
 	r := newRig(t)
 	r.cfg.Alerts = []target.Target{{Kind: target.Mail, Address: "desk@staff.example"}}
 	r.newBridge()

@@ -178,7 +178,7 @@ func TestLeaveSucceedsIfRemovalOvertakesReply(t *testing.T) {
 	}
 }
 
-func TestADeadNodeIsTakenOutAndReplaced(t *testing.T) {
+func TestDeadNodeIsRemovedAndReplaced(t *testing.T) {
 	testenv.SkipIfShort(t)
 	t.Parallel()
 	d := startGrowable(t, 4, nil)

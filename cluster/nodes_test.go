@@ -193,7 +193,7 @@ func TestLead(t *testing.T) {
 }
 
 // However late a front end asks, it learns where the term began.
-func TestATermKnowsItsStart(t *testing.T) {
+func TestTermRecordsItsStart(t *testing.T) {
 	t.Parallel()
 	d := startDesk(t, 1, nil)
 	before := d.do("n0", setting("before", "x")).Seq

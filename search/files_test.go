@@ -165,7 +165,7 @@ func TestAttachmentsAreIndexed(t *testing.T) {
 }
 
 // A file whose bytes aren't there yet holds nothing up and is read once they are.
-func TestAMissingFileIsReadLater(t *testing.T) {
+func TestMissingFileIsIndexedLater(t *testing.T) {
 	f := newTestDesk(t)
 	f.chat()
 	f.sendFile("late.txt")

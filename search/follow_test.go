@@ -150,7 +150,7 @@ func (td *testDesk) chat() {
 	td.do(ana, &desk.PostChatMessage{Chat: 1, Kind: desk.NoteMessage, Text: "she has the blue card"})
 }
 
-func TestALineIsFoundOnceItIsCommitted(t *testing.T) {
+func TestChatMessageIsFoundOnceCommitted(t *testing.T) {
 	f := newTestDesk(t)
 	f.chat()
 	for text, want := range map[string][]uint64{

@@ -121,7 +121,7 @@ func TestFollowUp(t *testing.T) {
 
 // A reply sent directly from the shared mailbox counts as a staff reply, and the patron's response to
 // it joins the same ticket.
-func TestColleague(t *testing.T) {
+func TestMailFromColleague(t *testing.T) {
 	r := newRig(t)
 	first := r.take(letter("1", "What does a loan from elsewhere cost?"))
 	answer := r.take(letter("2", "Three euros.", "From: Main Library <help@desk.test>", "To: alice@patron.test", "Cc: help@desk.test", "In-Reply-To: <1@patron.test>"))

@@ -113,7 +113,7 @@ func TestAnswers(t *testing.T) {
 	}
 }
 
-func TestWhatIsNotAcknowledged(t *testing.T) {
+func TestMailThatIsNotAcknowledged(t *testing.T) {
 	for name, head := range map[string][]string{
 		"old mail":                      {"Date: " + time.Now().Add(-25*time.Hour).Format(time.RFC1123Z)},
 		"nobody reads the answer":       {"From: No Reply <no-reply@shop.example>"},

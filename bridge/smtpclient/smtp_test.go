@@ -292,7 +292,7 @@ func TestSend(t *testing.T) {
 	}
 }
 
-func TestClaimLostOnTheWay(t *testing.T) {
+func TestClaimLostDuringSend(t *testing.T) {
 	lost := errors.New("another leads")
 	for name, tc := range map[string]struct {
 		ask   Hooks

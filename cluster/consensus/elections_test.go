@@ -170,7 +170,7 @@ func TestSlowLeaderRaisesTimeoutsTemporarily(t *testing.T) {
 	})
 }
 
-func TestALeaderThatWasAwayForLongCountsAsDead(t *testing.T) {
+func TestLongAbsentLeaderCountsAsDead(t *testing.T) {
 	withTrio(t, func(t *testing.T, d *trio) {
 		for range 3 {
 			d.stall(10 * time.Second)

@@ -13,7 +13,7 @@ import (
 
 // Ana alone is on duty when a patron begins to wait. The patron is told that nobody is, or that
 // somebody is again, with the step that makes it so.
-func TestUnattended(t *testing.T) {
+func TestUnattendedChats(t *testing.T) {
 	type step func(*testing.T, *desktest.Store)
 	as := func(account string, c desk.Command) step {
 		return func(t *testing.T, s *desktest.Store) {

@@ -17,9 +17,9 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// TestGolden pins the encoding of all records and commands with every field set, because released
+// TestEncodingIsStable pins the encoding of all records and commands with every field set, because released
 // data must stay readable. Fields of an unreleased level are left out.
-func TestGolden(t *testing.T) {
+func TestEncodingIsStable(t *testing.T) {
 	var records, commands []string
 	for _, kind := range recordTypes {
 		records = append(records, fmt.Sprintf("%s %s", kind.zero.table(), pinned(fullRecord(kind))))

@@ -12,7 +12,7 @@ import (
 )
 
 // What staff say with a file is a line of its own before it, and both come or neither.
-func TestAFileComesWithItsText(t *testing.T) {
+func TestFileIsPostedWithText(t *testing.T) {
 	s := claimed(t)
 	ana := desk.StaffActor("ana", "x")
 	patron := desk.PatronActor("p1")

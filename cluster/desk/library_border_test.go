@@ -85,7 +85,7 @@ func TestPartnerMailReplyStaysInPatronLibrary(t *testing.T) {
 
 // The partner rereads the chat that she answered, and nothing else of that library. A third
 // library's people find nothing of it.
-func TestThePartnerRereadsHerChat(t *testing.T) {
+func TestPartnerCanRereadOwnChat(t *testing.T) {
 	s, chat := answeredByPartner(t)
 	s.do(staffOf("sam"), &desk.CloseChat{Chat: chat})
 	connect(t, s, "nils")
@@ -146,7 +146,7 @@ func TestMissedChatsAreHiddenFromPartners(t *testing.T) {
 }
 
 // Calls for help go to the contacts of the patron's own library, then to everybody who may answer there.
-func TestWhoIsCalledForHelp(t *testing.T) {
+func TestHelpCallRecipients(t *testing.T) {
 	s, chat := answeredByPartner(t)
 	admin := desk.Actor{Kind: desk.AdminKind}
 	s.do(admin, &desk.SetSetting{Setting: desk.Setting{Name: desk.UrgentContactsSetting, Value: "nora emil"}})

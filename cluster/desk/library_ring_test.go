@@ -75,7 +75,7 @@ func TestOwnLibraryRingsFirst(t *testing.T) {
 
 // After the library's own time the partner is rung, takes the chat and answers; a third library's
 // people hear nothing.
-func TestThePartnerAnswersWhenHomeDoesNot(t *testing.T) {
+func TestPartnerAnswersIfOwnLibraryDoesNot(t *testing.T) {
 	for _, own := range []uint64{0, 25} {
 		s := newConsortium(t)
 		l := s.library("north")

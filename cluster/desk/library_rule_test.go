@@ -186,7 +186,7 @@ func TestRemoveLibrary(t *testing.T) {
 
 // Nobody lets more be read than they read themselves, and only their own library's people are
 // theirs to disable.
-func TestALeadStaysInHerDepartments(t *testing.T) {
+func TestLeadIsLimitedToOwnDepartments(t *testing.T) {
 	s := newConsortium(t)
 	s.do(byAdmin, &desk.SetDepartment{Department: desk.Department{ID: "maps", Name: "Maps"}})
 	s.do(byAdmin, &desk.SetLibrary{Library: northLibrary()})

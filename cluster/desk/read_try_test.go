@@ -10,7 +10,7 @@ import (
 )
 
 // A trial says what the command would be told, and leaves nothing behind.
-func TestTry(t *testing.T) {
+func TestDryRun(t *testing.T) {
 	s := desktest.NewCurrentStore()
 	must(t, s.Library())
 	lena := desk.StaffActor("lena", "")

@@ -38,24 +38,24 @@ type operationGroup struct {
 	title      string
 	department bool // its deeds end at the border of the department, not only at that of the library
 	open       bool // they touch nothing of another library, or nothing that it minds
-	deeds      []operation
+	operations []operation
 }
 
 // operations lists the operations that the account me attempts on the desk from newRightsDesk.
 func operations(me, library string) []operationGroup {
 	return []operationGroup{
-		{title: "Chats", department: true, deeds: chatOperations(me)},
-		{title: "Tickets", department: true, deeds: ticketOperations(me)},
-		{title: "Department", department: true, deeds: append(departmentOperations(me), fieldOperations(me)...)},
-		{title: "Library", deeds: libraryOperations(me, library)},
-		{title: "Colleagues' accounts", deeds: accountOperations("a colleague's", "olga", staffOf("olga"))},
-		{title: "Desk administration", deeds: deskOperations()},
+		{title: "Chats", department: true, operations: chatOperations(me)},
+		{title: "Tickets", department: true, operations: ticketOperations(me)},
+		{title: "Department", department: true, operations: append(departmentOperations(me), fieldOperations(me)...)},
+		{title: "Library", operations: libraryOperations(me, library)},
+		{title: "Colleagues' accounts", operations: accountOperations("a colleague's", "olga", staffOf("olga"))},
+		{title: "Desk administration", operations: deskOperations()},
 		{
-			title: "Own work and account",
-			open:  true,
-			deeds: append(ownOperations(me), accountOperations("their own", me, staffOf(me))...),
+			title:      "Own work and account",
+			open:       true,
+			operations: append(ownOperations(me), accountOperations("their own", me, staffOf(me))...),
 		},
-		{title: "Across departments and libraries", open: true, deeds: openOperations()},
+		{title: "Across departments and libraries", open: true, operations: openOperations()},
 	}
 }
 

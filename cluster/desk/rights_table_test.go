@@ -130,7 +130,7 @@ func tryAll(t *testing.T, library string) map[string][]bool {
 	may := map[string][]bool{}
 	for _, a := range askers {
 		for _, group := range operations(a.account, library) {
-			for _, d := range group.deeds {
+			for _, d := range group.operations {
 				if library == "" && d.libraries {
 					continue
 				}
@@ -285,7 +285,7 @@ func TestRightsTable(t *testing.T) {
 	cells := map[string][]string{}
 	for _, group := range operations("", "") {
 		fmt.Fprintf(&out, "\n## %s\n%s", group.title, tableHeader("Operation", headings))
-		for _, d := range group.deeds {
+		for _, d := range group.operations {
 			if len(shared[d.words]) != len(askers) {
 				t.Fatalf("two operations are called %q", d.words)
 			}
@@ -316,7 +316,7 @@ func TestRightsTableHasEveryCommand(t *testing.T) {
 	s := newRightsDesk(t, "north")
 	known := map[string]bool{}
 	for _, group := range operations("", "") {
-		for _, d := range group.deeds {
+		for _, d := range group.operations {
 			known[typeName(d.do)] = true
 		}
 	}

@@ -8,9 +8,9 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestRights holds Can to a table: action × role × whether the chat is of the own department, of a
+// TestPermissions holds Can to a table: action × role × whether the chat is of the own department, of a
 // foreign one, or one's own.
-func TestRights(t *testing.T) {
+func TestPermissions(t *testing.T) {
 	type place struct {
 		name   string
 		object desk.AccessObject

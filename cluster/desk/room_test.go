@@ -39,7 +39,7 @@ func roomOf(t *testing.T, s *desktest.Store, account string) (in, said []string,
 
 // The room of a department is for those who serve it and for admins, and what is said there goes
 // after a month.
-func TestTheRoomOfADepartment(t *testing.T) {
+func TestDepartmentRoom(t *testing.T) {
 	s := desktest.NewCurrentStore()
 	must(t, s.Library())
 	as := func(account string, c desk.Command) error {

@@ -384,9 +384,9 @@ func TestAccountSetupLimitsNotices(t *testing.T) {
 	}
 }
 
-// TestDisown: whatever somebody did to keep an account, the link in the owner's mail leaves them
+// TestDisownAccountChanges: whatever somebody did to keep an account, the link in the owner's mail leaves them
 // nothing, even if they used theirs first.
-func TestDisown(t *testing.T) {
+func TestDisownAccountChanges(t *testing.T) {
 	o := newAccountDesk(t)
 	o.addCredentials()
 	disown := func(hash string) error { return o.node(&desk.DisownAccountChanges{Hash: hash}) }

@@ -137,7 +137,7 @@ func TestPushSubscriptionRemoval(t *testing.T) {
 }
 
 // The nodes may each make a key; browsers know the desk by the first one.
-func TestTheFirstPushKeyStays(t *testing.T) {
+func TestFirstPushKeyIsKept(t *testing.T) {
 	p := newPushDesk(t)
 	p.node(&desk.SetPushKey{Public: "one", Sealed: []byte("1")})
 	p.node(&desk.SetPushKey{Public: "two", Sealed: []byte("2")})

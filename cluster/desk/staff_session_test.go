@@ -67,7 +67,7 @@ func TestOpenIsIdempotentAcrossNodes(t *testing.T) {
 	}
 }
 
-func TestALineResentInANewSessionIsNotDoubled(t *testing.T) {
+func TestMessageResentInNewSessionIsDeduplicated(t *testing.T) {
 	s := claimed(t)
 	say := func(session string) desk.Result {
 		result, err := do(t, s, desk.Request{

@@ -9,9 +9,9 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestSplit: the writer of a message that becomes a ticket waits there since they wrote it, and in
+// TestSplitTicket: the writer of a message that becomes a ticket waits there since they wrote it, and in
 // the old one only for what else they asked.
-func TestSplit(t *testing.T) {
+func TestSplitTicket(t *testing.T) {
 	bea := "bea@patron.test"
 	for name, answered := range map[string]bool{"the old question was answered": true, "it wasn't": false} {
 		t.Run(name, func(t *testing.T) {

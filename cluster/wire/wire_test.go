@@ -116,7 +116,7 @@ func reencode(frame []byte) ([]byte, error) {
 
 // The frames of every past version are still read, and today's are written as they were when this
 // version began.
-func TestGolden(t *testing.T) {
+func TestFrameEncodingIsStable(t *testing.T) {
 	for name, frame := range samples() {
 		file := filepath.Join("testdata", fmt.Sprintf("v%d", Version), name+".hex")
 		if *update {

@@ -137,7 +137,7 @@ Note (Ben): upset
 	}
 }
 
-func TestTaken(t *testing.T) {
+func TestRingClaimedText(t *testing.T) {
 	if got, want := RingClaimedText(42, "Sally"), "Chat 42 has been answered by Sally."; got != want {
 		t.Errorf("Taken() = %q, want %q", got, want)
 	}

@@ -95,7 +95,7 @@ func TestMatchRecipient(t *testing.T) {
 	}
 }
 
-func TestTheListsAreBounded(t *testing.T) {
+func TestListsAreBounded(t *testing.T) {
 	s := desktest.NewCurrentStore()
 	if err := s.Library(); err != nil {
 		t.Fatal(err)

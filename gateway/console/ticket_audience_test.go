@@ -23,7 +23,7 @@ func TestExplicitRepliesAreNotChecked(t *testing.T) {
 	w.assertTalk("sally@t2: !send", "Sending")
 }
 
-func TestWaysToReplaceDraftText(t *testing.T) {
+func TestReplacingDraftText(t *testing.T) {
 	const refused = "sally@t2 (corrects a): Follow @ben"
 	const unsent = "sally@t2: !send; sally@t2: !undo; sally@t2 (corrects a): Hi"
 	for _, tc := range []struct{ script, want string }{

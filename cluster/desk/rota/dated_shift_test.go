@@ -98,7 +98,7 @@ func (s *swapFixture) assertRefused(code desk.ErrorCode, account string, c desk.
 	}
 }
 
-func TestAColleagueTakesAShift(t *testing.T) {
+func TestColleagueTakesOverShift(t *testing.T) {
 	s := newSwapFixture(t)
 	give := s.nextShifts("ana", 1)[0]
 	if got := s.formatShifts("ana", 2); got != "Tue 8 Sep 9:00-13:00; Wed 9 Sep 9:00-13:00" {

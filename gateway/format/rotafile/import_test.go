@@ -144,7 +144,7 @@ func TestReadEvents(t *testing.T) {
 }
 
 // Some programs write all times in UTC, and name the time zone by whose clocks a series repeats.
-func TestASeriesInUTC(t *testing.T) {
+func TestRecurringEventInUTC(t *testing.T) {
 	series := func(zone, start, rule string) string {
 		return "BEGIN:VCALENDAR\r\nX-WR-TIMEZONE:" + zone + "\r\nBEGIN:VEVENT\r\nSUMMARY:ana\r\nDTSTART:" + start + "Z\r\nDURATION:PT2H\r\nRRULE:FREQ=" + rule + "\r\nEND:VEVENT\r\nEND:VCALENDAR\r\n"
 	}
@@ -171,7 +171,7 @@ func TestASeriesInUTC(t *testing.T) {
 
 // One day of a series that was moved or cancelled is an event of its own with the same UID (RFC
 // 5545 §3.8.4.4).
-func TestAMovedDayOfASeries(t *testing.T) {
+func TestMovedOccurrenceOfRecurringEvent(t *testing.T) {
 	file := "BEGIN:VCALENDAR\n" +
 		"BEGIN:VEVENT\nUID:1\nRECURRENCE-ID:20261221T090000\nSUMMARY:ana\nDTSTART:20261222T140000\nDURATION:PT1H\nEND:VEVENT\n" +
 		"BEGIN:VEVENT\nUID:1\nSUMMARY:ana\nDTSTART:20261207T090000\nDURATION:PT1H\nRRULE:FREQ=WEEKLY\nEND:VEVENT\n" +

@@ -69,7 +69,7 @@ func assertRefused(t *testing.T, what string, err error, code desk.ErrorCode, fi
 	}
 }
 
-func TestWhoMayLookUpAndImport(t *testing.T) {
+func TestLookupAndImportPermissions(t *testing.T) {
 	d, _ := newDesk(t)
 	ctx := t.Context()
 	file := Encode([]desk.Patron{{Last: "Quill", First: "Ada"}})

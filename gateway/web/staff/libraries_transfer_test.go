@@ -55,7 +55,7 @@ func TestLeadsManageTheirStaff(t *testing.T) {
 	nora.PostAndFollow(path+"/disable", "key", "k2").AssertContains(t, http.StatusOK, "Nils Berg is signed out everywhere")
 }
 
-func TestTheSecondLibraryAsksWhoseTheFAQsAre(t *testing.T) {
+func TestAddingSecondLibraryAsksForFAQOwner(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	l.DoAsAdmin(&desk.SetFAQ{FAQ: desk.FAQ{
 		Slug:     "print",

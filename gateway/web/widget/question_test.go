@@ -201,7 +201,7 @@ func TestFields(t *testing.T) {
 	}
 }
 
-func TestWhatIsKeptOfAChat(t *testing.T) {
+func TestStoredChatData(t *testing.T) {
 	for _, titles := range []bool{false, true} {
 		h := newTestDesk(t, options{titles: titles})
 		var o openResponse

@@ -126,7 +126,7 @@ func TestAckedTokens(t *testing.T) {
 
 // Without stream management a client has what was written before a ping that it answered. There is
 // one ping at a time.
-func TestAPingConfirmsWhatWasWritten(t *testing.T) {
+func TestPingConfirmsDelivery(t *testing.T) {
 	h := newFakeHandler()
 	r := start(t, h, nil)
 	c, s := r.login("x")

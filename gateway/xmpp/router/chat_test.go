@@ -15,7 +15,7 @@ import (
 
 const c1 = "c1@chat.desk.example"
 
-func TestAChatFromTheRingToTheClose(t *testing.T) {
+func TestChatLifeCycle(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana := h.online("ana", 0)
 	ben := h.online("ben", 0)

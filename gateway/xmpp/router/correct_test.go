@@ -69,7 +69,7 @@ func retraction(of string) string {
 	return "<body>I took back a message</body><retract xmlns='urn:xmpp:message-retract:1' id='" + of + "'/>"
 }
 
-func TestTheCorrectionOfWhatWasNotSentIsNewInput(t *testing.T) {
+func TestCorrectionOfUnsentTextIsNewInput(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana, p := h.claimedChat()
 	ana.sendPayload(c1, "m1", "<body>!clsoe</body>")
@@ -92,7 +92,7 @@ func TestTheCorrectionOfWhatWasNotSentIsNewInput(t *testing.T) {
 }
 
 // On a fixed line, a message that the desk doesn't know may have gone to the patron before.
-func TestACorrectionDoesNotReachTheNextPatronOnALine(t *testing.T) {
+func TestCorrectionDoesNotReachNextPatronInSlot(t *testing.T) {
 	const line = "line1@chat.desk.example"
 	h := newTestDesk(t, 1)
 	h.do(desk.StaffActor("ana", ""), &desk.SetSlotMode{Fixed: true})

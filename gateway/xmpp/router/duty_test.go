@@ -143,7 +143,7 @@ func TestTypingBlocksClose(t *testing.T) {
 	ana.receive(c1, "1 is closed")
 }
 
-func TestADeclinedRingRingsNoMore(t *testing.T) {
+func TestDeclinedRingStops(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana := h.online("ana", 0)
 	ben := h.online("ben", 0)

@@ -219,7 +219,7 @@ func TestDirectFileTransferGetsExplanation(t *testing.T) {
 
 // A file with its text is acknowledged when both are committed, and sent again after a break it is
 // there once.
-func TestAFileSentAgainIsNotDoubled(t *testing.T) {
+func TestResentFileIsDeduplicated(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana, p := h.claimedChat()
 	form := h.upload("ana", "form.txt")

@@ -10,9 +10,9 @@ import (
 	"refdesk/gateway/format/xmpp"
 )
 
-// TestACallForHelpRingsUntilSomebodyAnswers has the one contact not answer, and a colleague on duty
+// TestHelpCallRingsUntilAnswered has the one contact not answer, and a colleague on duty
 // come instead.
-func TestACallForHelpRingsUntilSomebodyAnswers(t *testing.T) {
+func TestHelpCallRingsUntilAnswered(t *testing.T) {
 	h := newTestDesk(t, 2)
 	h.contact("lena")
 	ana, patron := h.claimedChat()

@@ -107,7 +107,7 @@ func TestUnacknowledgedMessageIsRedelivered(t *testing.T) {
 
 // A client's connection breaks, and it comes back to the same node: it gets what it missed with its
 // time, and is rung again.
-func TestAClientThatComesBackHasMissedNothing(t *testing.T) {
+func TestReconnectedClientMissesNothing(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana, p := h.claimedChat()
 	ana.Send("<enable xmlns='urn:xmpp:sm:3' resume='true'/>")
@@ -228,7 +228,7 @@ func TestResumingOnAnotherNodeDoublesNothing(t *testing.T) {
 }
 
 // A client without stream management sends its line again after a broken connection, with the same id.
-func TestALineSentAgainAfterABreakIsNotDoubled(t *testing.T) {
+func TestMessageResentAfterReconnectIsDeduplicated(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana, p := h.claimedChat()
 	line := "<message type='chat' id='same' to='" + c1 + "'><body>one</body></message>"

@@ -20,7 +20,7 @@ func block(to string, lines ...string) string {
 	return b.String()
 }
 
-func TestALineOfAPastedTextIsNoCommand(t *testing.T) {
+func TestPastedLineIsNotACommand(t *testing.T) {
 	h := newTestDesk(t, 1)
 	h.after = func(time.Duration) <-chan time.Time { return nil } // only what follows decides
 	ana := h.online("ana", 0)

@@ -60,7 +60,7 @@ func TestEveryReleasedCommandIsGenerated(t *testing.T) {
 
 	testenv.SkipIfShort(t)
 
-	// TestGolden in package desk keeps this list of released commands complete.
+	// TestEncodingIsStable in package desk keeps this list of released commands complete.
 	golden, err := os.ReadFile(repository + "/cluster/desk/testdata/commands.txt")
 	if err != nil {
 		t.Fatal(err)

@@ -15,7 +15,7 @@ import (
 )
 
 // A chat can be claimed, answered, annotated, tagged and closed without JavaScript.
-func TestAChatWithoutScripts(t *testing.T) {
+func TestChatWithoutJavaScript(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	n := l.OpenChat("p1", "Mia", "How do I renew?")
 	if err := l.Store.Connect("ana"); err != nil {
@@ -75,7 +75,7 @@ func TestChatFormIsIdempotent(t *testing.T) {
 }
 
 // Trainees and staff of other departments can neither read nor write to a colleague's chat.
-func TestWhoMayReadAChat(t *testing.T) {
+func TestChatReadPermissions(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	n := l.OpenChat("p1", "Mia", "A secret question")
 	l.Do("ben", &desk.ClaimChat{Chat: n})

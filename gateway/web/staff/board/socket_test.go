@@ -274,7 +274,7 @@ func TestMistypedCommandsAreNotPosted(t *testing.T) {
 }
 
 // A chat cannot be closed until the page has acknowledged the patron's newest message.
-func TestACloseWaitsForTheNewestLine(t *testing.T) {
+func TestCloseRequiresNewestMessage(t *testing.T) {
 	v := stafftest.NewLive(t)
 	n := v.OpenChat("p1", "Mia", "Hello?")
 	v.Do("ana", &desk.ClaimChat{Chat: n})
@@ -428,7 +428,7 @@ func TestAckAdvancesDeliveryPosition(t *testing.T) {
 	})
 }
 
-func TestWhoMayOpenASocket(t *testing.T) {
+func TestSocketPermissions(t *testing.T) {
 	v := stafftest.NewLive(t)
 	for name, c := range map[string]struct {
 		token string

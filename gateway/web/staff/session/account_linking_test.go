@@ -220,7 +220,7 @@ func TestTwoFactorForLDAPUsers(t *testing.T) {
 }
 
 // An admin can keep an account disabled even if the directory lists the person again.
-func TestKeepingSomebodyOut(t *testing.T) {
+func TestLockingOutAnAccount(t *testing.T) {
 	u := newUniversity(t, signon.Rules{})
 	listed := &desk.AdmitIdentity{Issuer: "ldaps://ldap.university.example", Subject: "1", Account: "ana", Join: true}
 	u.Do("", listed)

@@ -74,7 +74,7 @@ func TestManualTicket(t *testing.T) {
 }
 
 // A held email is shown escaped, with the reason for the hold, and staff can accept it.
-func TestAHeldMail(t *testing.T) {
+func TestHeldMailOnTicketPage(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	n := l.OpenTicket("Is it open?", "mia@example.org")
 	l.Do("", &desk.IngestMail{
