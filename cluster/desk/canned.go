@@ -4,6 +4,8 @@ package desk
 
 import (
 	"cmp"
+	"errors"
+	"slices"
 	"strings"
 )
 
@@ -167,4 +169,105 @@ func (x *UseSavedReply) apply(s *state) (Result, error) {
 		}
 	}
 	return Result{}, refuseField(NotFound, FieldName)
+}
+
+// SavedReplies lists the saved replies that an account can use, sorted by name. If names collide, the
+// account's own reply wins over its library's, which wins over the desk-wide one. An empty account
+// lists only desk-wide replies. Each owner has at most MaxSavedReplies.
+func (r Reader) SavedReplies(account string) ([]*SavedReply, error) {
+	action := OwnAccount
+	if account == "" {
+		action = ReadDirectory
+	}
+	if err := r.authorize(action, AccessObject{Owner: account}); err != nil {
+		return nil, err
+	}
+	if account == "" {
+		return scan[SavedReply](r.src, Range{Prefix: string(key("").word(""))}), nil
+	}
+
+	all, err := r.LibrariesOf(account)
+	if err != nil && !errors.Is(err, &Error{Code: NotFound}) {
+		return nil, err
+	}
+
+	var libraries []string
+	for _, l := range all {
+		libraries = append(libraries, l.ID)
+	}
+	return r.savedReplies(account, libraries, ""), nil
+}
+
+// SavedRepliesFor is like Canned for the actor, but uses the library of a chat or ticket instead of the
+// actor's own.
+func (r Reader) SavedRepliesFor(number uint64) ([]*SavedReply, error) {
+	if department := r.departmentOf(number); department == "" || department == PracticeDepartment {
+		return r.SavedReplies(r.who.ID)
+	}
+	if err := r.authorize(ReadDirectory, AccessObject{}); err != nil {
+		return nil, err
+	}
+	return r.savedReplies(r.who.ID, r.FAQLibraries(number), ""), nil
+}
+
+// HoldingCandidates is like SavedRepliesFor, but returns only the replies whose names start with that of
+// a holding reply, which includes its translations. It runs for every staff message, so its cost
+// does not depend on the number of other replies.
+func (r Reader) HoldingCandidates(number uint64) ([]*SavedReply, error) {
+	if err := r.authorize(ReadDirectory, AccessObject{}); err != nil {
+		return nil, err
+	}
+	if r.departmentOf(number) == PracticeDepartment {
+		number = 0 // the actor's own libraries
+	}
+
+	libraries := r.FAQLibraries(number)
+	owners := []string{r.who.ID, ""}
+	for _, library := range libraries {
+		owners = append(owners, sharedSavedReplyOwner(library))
+	}
+
+	var names []string
+	for _, owner := range owners {
+		for _, savedReply := range scan[SavedReply](r.src, Range{Index: byHolding, Prefix: string(key("").word(owner))}) {
+			names = append(names, savedReply.Name)
+		}
+	}
+	slices.Sort(names)
+
+	var found []*SavedReply
+	prefix := ""
+	for _, name := range names {
+		if prefix == "" || !strings.HasPrefix(name, prefix) {
+			prefix = name
+			found = append(found, r.savedReplies(r.who.ID, libraries, prefix)...)
+		}
+	}
+	return found, nil
+}
+
+// LibrarySavedReplies lists a library's saved replies, for its leads.
+func (r Reader) LibrarySavedReplies(library string) ([]*SavedReply, error) {
+	if err := r.authorize(WriteSavedReplies, savedReplyObject(r.src, sharedSavedReplyOwner(library))); err != nil {
+		return nil, err
+	}
+	return scan[SavedReply](r.src, Range{Prefix: string(key("").word(sharedSavedReplyOwner(library)))}), nil
+}
+
+// savedReplies merges the saved replies of an account, the libraries and the desk, in that order of
+// precedence. It reads only those whose names start with prefix.
+func (r Reader) savedReplies(account string, libraries []string, prefix string) []*SavedReply {
+	own := scan[SavedReply](r.src, Range{Prefix: string(key("").word(account)) + prefix})
+	for _, library := range append(libraries, "") {
+		shared := Range{Prefix: string(key("").word(sharedSavedReplyOwner(library))) + prefix}
+		for _, savedReply := range scan[SavedReply](r.src, shared) {
+			if !slices.ContainsFunc(own, func(o *SavedReply) bool { return o.Name == savedReply.Name }) {
+				savedReply.Owner = "" // mark it as shared
+				own = append(own, savedReply)
+			}
+		}
+	}
+
+	slices.SortFunc(own, func(a, b *SavedReply) int { return cmp.Compare(a.Name, b.Name) })
+	return own
 }

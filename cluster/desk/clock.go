@@ -107,3 +107,8 @@ func (s *state) timeoutTable() *timeoutTable {
 }
 
 func (s *state) timeout(c Timeout) time.Duration { return s.timeoutTable()[c] }
+
+// Timeout returns the configured value of a timeout.
+func (r Reader) Timeout(c Timeout) time.Duration {
+	return loadTimeouts(r.src)[c]
+}

@@ -136,3 +136,22 @@ func (s *state) sessionsOn(node string) []*Session {
 func (s *state) chatsAttachedTo(node string) []*Chat {
 	return find[Chat](s, Range{Index: byNode, Prefix: string(key("").word(node))})
 }
+
+// Nodes lists the desk's nodes, except removed ones.
+func (r Reader) Nodes() []*Node {
+	return slices.DeleteFunc(scanAuthorized[Node](r, ReadDirectory, Range{}), func(n *Node) bool { return n.Gone })
+}
+
+// RemovedNodes lists the nodes that were removed from the desk. Nodes only.
+func (r Reader) RemovedNodes() []*Node {
+	return slices.DeleteFunc(scanAuthorized[Node](r, NodeOperations, Range{}), func(n *Node) bool { return !n.Gone })
+}
+
+// CA returns the cluster CA's PEM certificate and sealed key, or NotFound. Nodes only.
+func (r Reader) CA() (cert, sealed []byte, err error) {
+	a, err := readOneAuthorized[ca](r, NodeOperations, "desk", "authority")
+	if err != nil {
+		return nil, nil, err
+	}
+	return a.Cert, a.Key, nil
+}

@@ -86,3 +86,6 @@ func (x *SetSynonyms) apply(s *state) (Result, error) {
 	s.putSetting(SynonymsSetting, x.Text)
 	return s.emit(Event{Kind: SettingChanged, Staff: s.staffActor(), Value: SynonymsSetting}), nil
 }
+
+// Setting returns the value of a setting; "" if it isn't set.
+func (r Reader) Setting(name string) string { return settingOf(r.src, name) }

@@ -167,3 +167,16 @@ func (r Reader) DevicesEndedBy(l *OneTimeLink) []*Device {
 func isHexHash(s string) bool {
 	return len(s) == 64 && strings.Trim(s, "0123456789abcdef") == ""
 }
+
+// OneTimeLink returns a one-time link by its hash, even if it was used or has expired. Nodes only.
+func (r Reader) OneTimeLink(hash string) (*OneTimeLink, error) {
+	return readOneAuthorized[OneTimeLink](r, NodeOperations, linkKey(hash), "link")
+}
+
+// OneTimeLinks lists an account's one-time links. It requires ManageStaff.
+func (r Reader) OneTimeLinks(account string) []*OneTimeLink {
+	if !r.require(ManageStaff) {
+		return nil
+	}
+	return linksOf(r.src, account)
+}

@@ -52,3 +52,12 @@ func (s *state) setPassword(account, phc string, kind ChangeKind, keep string) (
 
 	return result, nil
 }
+
+// WebPassword returns an account's password hash, or NotFound if it has none or is disabled. Nodes only.
+func (r Reader) WebPassword(account string) (*WebPassword, error) {
+	w, err := readOneAuthorized[WebPassword](r, NodeOperations, staffKey(account), FieldPassword)
+	if err == nil && !load[Staff](r.src, staffKey(account)).enabled() {
+		return nil, refuseField(NotFound, FieldPassword)
+	}
+	return w, err
+}

@@ -205,3 +205,22 @@ func (r Reader) Browser(w *WebSession) string {
 	}
 	return loadOr(r.src, &webBrowser{Hash: w.Hash}).Name
 }
+
+// WebSession returns the session that belongs to a cookie's hash and is valid at now, or NotFound.
+// Nodes only.
+func (r Reader) WebSession(hash string, now Time) (*WebSession, error) {
+	w, err := readOneAuthorized[WebSession](r, NodeOperations, webKey(hash), "session")
+	if err == nil && (now >= w.Expires || !load[Staff](r.src, staffKey(w.Account)).enabled()) {
+		return nil, refuseField(NotFound, "session")
+	}
+	return w, err
+}
+
+// WebSessions lists an account's web sessions, including expired ones. Only for nodes and the
+// account itself.
+func (r Reader) WebSessions(account string) []*WebSession {
+	if !r.requireAccount(account) {
+		return nil
+	}
+	return webSessionsOf(r.src, account)
+}

@@ -537,3 +537,43 @@ func (r Reader) DraftAuthors(ticket uint64) (accounts []string) {
 	}
 	return accounts
 }
+
+// Draft returns the actor's draft in a ticket, or NotFound if it is missing or empty.
+func (r Reader) Draft(ticket uint64) (*Draft, error) {
+	if r.who.Kind != StaffKind {
+		return nil, refuseField(NotFound, FieldDraft)
+	}
+
+	t, err := r.Ticket(ticket)
+	if err != nil {
+		return nil, err
+	}
+
+	d, err := readOne[Draft](r, draftKey(r.who.ID, t.Number), FieldDraft)
+	if err != nil {
+		return nil, err
+	}
+	if d.empty() {
+		return nil, refuseField(NotFound, FieldDraft)
+	}
+	return withAudience(r.src, t, d), nil
+}
+
+// Drafts lists the actor's drafts by the numbers of their tickets, at most limit (0 = all).
+func (r Reader) Drafts(limit int) (out []*Draft) {
+	if r.who.Kind != StaffKind {
+		return nil
+	}
+
+	for d := range each[Draft](r.src, Range{Prefix: string(staffKey(r.who.ID))}) {
+		if !d.HasContent() {
+			continue
+		}
+		out = append(out, d)
+		if len(out) == limit {
+			break
+		}
+	}
+
+	return out
+}
