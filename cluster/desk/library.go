@@ -437,3 +437,79 @@ func helplineOf(src ReadTx, department string) string {
 	}
 	return settingOf(src, HelplineSetting)
 }
+
+// StaffProfileReview is the notice that asks a library's leads to review its profile, since an outdated one
+// causes wrong answers.
+const StaffProfileReview StaffNoticeKind = "card"
+
+// scheduleProfileReminder schedules the review reminder for a library's profile, or cancels it if there is no
+// profile. The timer is stored, so it survives downtime.
+func (s *state) scheduleProfileReminder(l *Library) {
+	putOrRemove(s, &Timer{Kind: TimerProfileReview, Name: l.ID, At: l.ProfileConfirmed.Add(ProfileReviewInterval)}, l.Profile != "")
+}
+
+// profileReviewDue sends the review reminder for an outdated profile and schedules the next one. It goes to
+// the library's leads or, if none has an email address, to the admins.
+func (s *state) profileReviewDue(id string) Result {
+	l := get[Library](s, libraryKey(id))
+	if l == nil || !l.profileOutdated(s.now) {
+		return Result{}
+	}
+
+	put(s, &Timer{Kind: TimerProfileReview, Name: id, At: s.now.Add(ProfileReviewInterval)})
+	var leads, admins []string
+	for _, p := range find[Staff](s, Range{}) {
+		switch {
+		case p.Disabled || p.Email == "":
+		case p.Role >= RoleLead && l.Employs(p):
+			leads = append(leads, p.Account)
+		case p.Role >= RoleAdmin:
+			admins = append(admins, p.Account)
+		}
+	}
+
+	if len(leads) == 0 {
+		leads = admins
+	}
+
+	for _, account := range leads {
+		put(s, &StaffNotice{Account: account, Kind: StaffProfileReview, Library: id, At: s.now})
+	}
+	return s.emit(Event{Kind: LibraryChanged, Value: id, Audience: Audience{Departments: slices.Clone(l.Departments)}})
+}
+
+// profileOutdated reports whether the library's profile was last confirmed at least ProfileReviewInterval ago.
+func (l *Library) profileOutdated(now Time) bool {
+	return l.Profile != "" && now.Sub(l.ProfileConfirmed) >= ProfileReviewInterval
+}
+
+// FieldPrivacyURL is the [Error.Field] for Library.PrivacyURL.
+const FieldPrivacyURL = "privacy_url"
+
+// CleanLink trims a URL entered by a user, and adds https if it has no scheme. Unlike CleanWebAddress
+// it keeps the rest, including the fragment. It returns "" if the URL is invalid.
+func CleanLink(typed string) string {
+	link := strings.TrimSpace(typed)
+	if host, _, _ := strings.Cut(link, "/"); strings.Contains(host, ".") {
+		link = "https://" + link
+	}
+
+	if len(link) > maxSettingLen || !validPartnerURL(link) {
+		return ""
+	}
+	return link
+}
+
+func normalizeLink(input string) (string, bool) {
+	link := CleanLink(input)
+	return link, link != ""
+}
+
+// PrivacyURL returns the privacy statement for a department's patrons, or "" if there is none. A
+// library's patrons never get the desk's, which may describe another organisation.
+func (r Reader) PrivacyURL(department string) string {
+	if l := libraryOf(r.src, department); l != nil {
+		return l.PrivacyURL
+	}
+	return r.Setting(PrivacySetting)
+}

@@ -89,3 +89,16 @@ func (r Reader) Outbox(p PageRequest) Page[*MailOut] {
 func (r Reader) MailIn(group, dedupe string) (*MailIn, error) {
 	return readOneAuthorized[MailIn](r, NodeOperations, (&MailIn{Group: group, Dedupe: dedupe}).key(), FieldMail)
 }
+
+// MailQueuedAt returns when an outgoing email was queued, or 0 if it does not exist. deleted means
+// that it did exist. Nodes only.
+func (r Reader) MailQueuedAt(id uint64) (at Time, deleted bool) {
+	if !r.require(NodeOperations) {
+		return 0, false
+	}
+
+	if m := load[MailOut](r.src, (&MailOut{ID: id}).key()); m != nil {
+		return m.QueuedAt, false
+	}
+	return 0, id <= loadMeta(r.src).Mail
+}

@@ -5,6 +5,9 @@ package desk
 import (
 	"cmp"
 	"slices"
+	"strings"
+
+	"refdesk/cluster/desk/internal/mask"
 )
 
 // ProposedPhrasing is a question that staff answered with an FAQ, proposed as an alternative
@@ -170,4 +173,25 @@ func (r Reader) askedInTicket(w *Phrasing) string {
 	first := loadOr(r.src, &TicketEntry{Ticket: e.Ticket, N: 1})
 	names := slices.Concat([]string{t.Name, e.Name}, t.OtherNames, d.namesIn(t.Fields), first.Answers.names(r.src, d, first.Text))
 	return phrasingFrom(e.Body(), names)
+}
+
+const (
+	maxPhrasingRunes  = 200  // of a suggested phrasing
+	maxPhrasingSource = 2000 // bytes of a message that are read for it
+)
+
+// phrasingFrom returns the start of a patron's message, without its signature and the given names.
+// It cuts the text last, because half of a phone number would not be recognised.
+func phrasingFrom(message string, names []string) string {
+	message = mask.WithoutSignature(CutBytes(message, maxPhrasingSource), names)
+	runes := []rune(CleanPhrasing(message, names...))
+	if len(runes) <= maxPhrasingRunes {
+		return string(runes)
+	}
+
+	head := string(runes[:maxPhrasingRunes+1])
+	if space := strings.LastIndexByte(head, ' '); space > len(head)/2 {
+		return head[:space]
+	}
+	return string(runes[:maxPhrasingRunes]) // a script without spaces
 }

@@ -2,7 +2,10 @@
 
 package desk
 
-import "unicode/utf8"
+import (
+	"slices"
+	"unicode/utf8"
+)
 
 const (
 	MaxOccupants   = 500  // clients in a room at the same time
@@ -133,4 +136,121 @@ func (x *SetRoomSubject) apply(s *state) (Result, error) {
 	r.At = s.now
 	put(s, r)
 	return s.emitRoom(RoomSubjectSet, x.Department), nil
+}
+
+// Rooms lists the departments whose rooms the actor may enter, sorted by id.
+func (r Reader) Rooms() []DepartmentView {
+	all := r.DepartmentNames()
+	return slices.DeleteFunc(all, func(d DepartmentView) bool { return r.authorize(UseRoom, roomObject(d.ID)) != nil })
+}
+
+// Room returns the room of a department. If it has no Secret, nobody has entered it yet.
+func (r Reader) Room(department string) (*Room, error) {
+	if _, err := readOne[Department](r, departmentKey(department), FieldDepartment); err != nil {
+		return nil, err
+	}
+	if err := r.authorize(UseRoom, roomObject(department)); err != nil {
+		return nil, err
+	}
+
+	return loadOr(r.src, &Room{Department: department}), nil
+}
+
+// Occupants lists the sessions in a room.
+func (r Reader) Occupants(department string) ([]*Occupant, error) {
+	if _, err := r.Room(department); err != nil {
+		return nil, err
+	}
+	return scan[Occupant](r.src, Range{Prefix: string(key("").word(department))}), nil
+}
+
+// RoomMessage returns a message in a room by the seq of its event.
+func (r Reader) RoomMessage(department string, seq uint64) (*RoomMessage, error) {
+	if _, err := r.Room(department); err != nil {
+		return nil, err
+	}
+	return readOne[RoomMessage](r, (&RoomMessage{Department: department, Seq: seq}).key(), "message")
+}
+
+// RoomMessages returns the messages in a room before a seq, newest first, at most limit.
+func (r Reader) RoomMessages(department string, before uint64, limit int) ([]*RoomMessage, error) {
+	if _, err := r.Room(department); err != nil {
+		return nil, err
+	}
+
+	room := key("").word(department)
+	return scan[RoomMessage](r.src, Range{
+		Prefix: string(room),
+		After:  string(room.num(before)),
+		Limit:  limit,
+		Desc:   true,
+	}), nil
+}
+
+// RoomArchive is like Archive for the messages in a room. The filter's Colleague selects by author.
+func (r Reader) RoomArchive(department string, f ArchiveFilter) (found []Event, more bool, err error) {
+	if _, err := r.Room(department); err != nil {
+		return nil, false, err
+	}
+
+	prefix := key("").word(department)
+	in := Range{Prefix: string(prefix), After: f.startKey(prefix)}
+	found = scanArchive(r, &f, in, func(m *RoomMessage) (Event, bool) {
+		return Event{
+			Kind:       RoomMessagePosted,
+			Seq:        m.Seq,
+			At:         m.At,
+			Department: m.Department,
+			Staff:      m.From,
+		}, f.Colleague == "" || m.From == f.Colleague
+	})
+
+	found, more = f.truncate(found)
+	return found, more, nil
+}
+
+// RoomMessage is a message by a member of staff in the room of a department.
+type RoomMessage struct {
+	Department string `departure:"history"`
+	Seq        uint64 // sequence number of its event
+	At         Time
+	From       string `departure:"history"` // account
+	ID         string // message ID chosen by the client
+	Body       string `text:"words"`
+	XML        string `text:"words"` // the message without its body, as the sender's XMPP client wrote it
+}
+
+func (m *RoomMessage) table() Table { return "room-message" }
+func (m *RoomMessage) key() key     { return key("").word(m.Department).num(m.Seq) }
+func (m *RoomMessage) entries() []IndexEntry {
+	return []IndexEntry{{byTime, string(key("").num(uint64(m.At)))}}
+}
+
+// PostRoomMessage posts a message in the room of a department. It is kept as long as messages between staff.
+type PostRoomMessage struct {
+	Department string
+	ID         string
+	Body       string // may be empty
+	XML        string // without the body
+	Resend     string // as PostChatMessage.Resend
+}
+
+func (x *PostRoomMessage) apply(s *state) (Result, error) {
+	if err := s.authorizeRoom(x.Department); err != nil {
+		return Result{}, err
+	}
+	if err := firstError(checkStanza(x.Body, x.XML), checkIDs(x.ID, x.Resend)); err != nil {
+		return Result{}, err
+	}
+	if result, ok := s.resentReply(x.Resend); ok {
+		return result, nil
+	}
+
+	result := s.emitRoom(RoomMessagePosted, x.Department)
+	put(s, &RoomMessage{
+		Department: x.Department, Seq: result.Seq, At: s.now, From: s.env.Actor.ID, ID: x.ID, Body: x.Body, XML: x.XML,
+	})
+
+	s.recordResend(x.Resend, result)
+	return result, nil
 }

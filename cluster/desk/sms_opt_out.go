@@ -117,3 +117,24 @@ func (s *state) confirmOptOut(t *Ticket, text string) {
 func (r Reader) HasOptedOut(phoneHash string) bool {
 	return r.require(NodeOperations) && load[smsOptOut](r.src, key("").word(phoneHash)) != nil
 }
+
+// markSMSGap records that the texts received since the backup are lost. Twilio's are fetched again,
+// and Twilio enforces STOP itself.
+func (s *state) markSMSGap() {
+	for _, n := range find[SMSNumber](s, Range{}) {
+		if n.Settings.Gateway == SMSKannel {
+			n.LostAfter = s.now
+			put(s, n)
+		}
+	}
+}
+
+// mayHaveLostStop reports whether a phone's last text may have been a STOP that a restore has lost.
+func (n *SMSNumber) mayHaveLostStop(src ReadTx, phone string) bool {
+	if n.LostAfter == 0 {
+		return false
+	}
+
+	isLater := func(e *TicketEntry) bool { return e.At > n.LostAfter }
+	return !slices.ContainsFunc(textsFrom(src, n.Settings.Number, phone), isLater)
+}

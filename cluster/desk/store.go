@@ -177,3 +177,17 @@ func Read[T any](ctx context.Context, v Viewer, actor Actor, read func(Reader) (
 func Get[T any](ctx context.Context, v Viewer, actor Actor, get func(Reader) T) (T, error) {
 	return Read(ctx, v, actor, func(r Reader) (T, error) { return get(r), nil })
 }
+
+// ReadLatest is like Read, for a record that another node may have just created. Before it reports
+// NotFound, it lets this node catch up and reads again.
+func ReadLatest[T any](ctx context.Context, s Store, actor Actor, read func(Reader) (T, error)) (T, error) {
+	found, err := Read(ctx, s, actor, read)
+	if !IsNotFound(err) {
+		return found, err
+	}
+
+	if err := s.Sync(ctx); err != nil {
+		return found, err
+	}
+	return Read(ctx, s, actor, read)
+}
