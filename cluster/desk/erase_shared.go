@@ -10,7 +10,7 @@ import (
 )
 
 // This file removes a person from the tickets and forwards that they share with others, and keeps
-// what those others sent. ownership.go defines what is whose.
+// what those others sent. erase_ownership.go defines what is whose.
 
 // selectsTicket reports whether a search for the person erases all of t.
 func (p Person) selectsTicket(t *Ticket) bool {

@@ -13,7 +13,7 @@ import (
 // Library is a tenant of a shared desk. Its own staff answer first, and other libraries' staff help
 // as backups. Those can read only the chats that they answered themselves. Departments without a
 // library belong to the whole desk, and a desk without libraries has no tenant isolation. See
-// library_border.go for the rules.
+// library_tenant_scope.go for the rules.
 type Library struct {
 	ID           string   // slug
 	Name         string   // shown to patrons

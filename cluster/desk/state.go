@@ -20,7 +20,7 @@ type state struct {
 	timeouts *timeoutTable
 
 	tickets    map[uint64]*Ticket       // see loadTicket
-	movedChats []uint64                 // chats whose wait needs updating; see waiting_move.go
+	movedChats []uint64                 // chats whose wait needs updating; see chat_waiting_move.go
 	leavers    []string                 // accounts whose shift ends with this command; see endWrapUps
 	changed    []AuditEntry             // see flushAuditChanges
 	changes    map[string][]AuditChange // by AuditEntry.Of; see trackAuditFields

@@ -6,7 +6,7 @@
 // throttles failed attempts.
 //
 // ReauthFor decides when a sensitive change requires re-authentication. For the revocations and
-// notifications that follow such a change, see cluster/desk/staff_change.go.
+// notifications that follow such a change, see cluster/desk/auth_change.go.
 package auth
 
 import (

@@ -13,7 +13,7 @@ import (
 	"refdesk/cluster/lib/testenv"
 )
 
-// departureRules are the values of the departure tag; see departure.go in package desk.
+// departureRules are the values of the departure tag; see department_departure.go in package desk.
 var departureRules = []string{"history", "own", "skip", "release", "redirect", "warn"}
 
 // referenceNames are field names that suggest a reference, even if no history fills them.

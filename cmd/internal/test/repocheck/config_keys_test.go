@@ -124,7 +124,7 @@ func TestEveryConfigurationKeyIsRead(t *testing.T) {
 
 // The keys of [clocks] are read through their desk.Timeout constant, or from the map by name.
 func TestEveryTimeoutIsRead(t *testing.T) {
-	const table = "cluster/desk/clock.go"
+	const table = "cluster/desk/timeout.go"
 	var source strings.Builder
 	eachSourceFile(t, func(name string, text []byte) {
 		if isProductionGo(name) && name != table {

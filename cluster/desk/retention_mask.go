@@ -18,7 +18,7 @@ const (
 // HasRedaction reports whether a redaction or an erasure has removed a part of text.
 func HasRedaction(text string) bool { return strings.Contains(text, redactedMask) }
 
-// masker masks the texts of one chat or ticket. text_patron.go teaches it about the patron.
+// masker masks the texts of one chat or ticket. retention_patron.go teaches it about the patron.
 type masker struct {
 	mask.Masker
 	level       uint64   // decides which text tags apply

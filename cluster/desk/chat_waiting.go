@@ -12,7 +12,7 @@ import (
 
 // Invariant: a patron whose last message is unanswered waits in exactly one place that on-duty
 // staff can see. The wait runs from that message until a reply reaches them or is declared
-// unnecessary. This file computes a chat's wait, waiting_move.go moves it between places, and
+// unnecessary. This file computes a chat's wait, chat_waiting_move.go moves it between places, and
 // ticket_wait.go tracks waits in tickets.
 //
 //   - While a chat is open, its patron waits in the queue or with its owner.

@@ -335,7 +335,7 @@ func TestRightsTableHasEveryCommand(t *testing.T) {
 
 	for name := range listedCommands(t) {
 		if !known[name] {
-			t.Errorf("%s has no row in rights_deeds_test.go. If only nodes or patrons send it, add &desk.%[1]s{} to notForStaff. Otherwise add "+
+			t.Errorf("%s has no row in access_operations_test.go. If only nodes or patrons send it, add &desk.%[1]s{} to notForStaff. Otherwise add "+
 				"can(\"what it does, in a librarian's words\", &desk.%[1]s{…}) to deeds, and run: go test ./cluster/desk -run RightsTable -update", name)
 		}
 	}
