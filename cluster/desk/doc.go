@@ -73,28 +73,40 @@
 //
 // # Files
 //
-// A file's prefix names its subject:
+// A file's prefix names its subject. Queries are in the subject's files, the longer ones in *_read.go.
+//
+//	access         permissions
+//	api            the staff API
+//	audit          the audit log
+//	auth           sign-in, passwords, two-factor authentication and one-time links
+//	chat           chats, who waits for a reply, pre-chat questions and chat slots
+//	department     departments, and their custom fields, tags and widgets
+//	erase          erasing a patron's data, and whose data a record is
+//	faq            FAQs, their phrasings and suggestions
+//	file           uploads and attachments
+//	import         imports and their undo
+//	library        libraries that share a desk
+//	mail, sms      incoming and outgoing messages
+//	node           nodes, keys, certificates, backups and restores
+//	patron         the patron directory, and contacting a patron
+//	redact         redaction
+//	retention      retention periods and masking
+//	rota           opening hours and shifts
+//	saved_reply    saved replies
+//	search         the types of staff searches
+//	setting        desk-wide settings
+//	staff          accounts, availability, direct messages, rooms and push notifications
+//	stats          statistics and recorded questions
+//	ticket         tickets, drafts and queues
+//	webhook        webhooks
+//
+// The machinery has plain names:
 //
 //	apply, command, state, tx      applying a command
 //	codec, record, key, digest     encoding, tables and checksums
-//	event, store, watch, read      what front ends subscribe to and read
-//	rights, audit, api             permissions, the audit log and the staff API
-//	chat, waiting, fixed_line      chats, who waits for a reply, and chat slots
-//	ticket, queue                  tickets, and notifications about unassigned ones
-//	mail, mailbox, sms, webhook    incoming and outgoing messages
-//	file                           uploads and attachments
-//	faq, canned                    FAQs and saved replies
-//	staff, rota, calendar, room    accounts, sign-in, availability and group chats
-//	department, library            departments, and libraries that share a desk
-//	departure                      references to accounts and departments that have left
-//	custom_field, widget, setting  configuration by leads and admins
-//	recorded_question              desk and phone questions for statistics
-//	patron                         the patron directory, and contacting a patron
-//	import                         imports and their undo
-//	retention, erase, ownership    removing patron data
-//	text                           validating and masking text
-//	clock, timer, time             timeouts, deadlines and clock jumps
-//	node, desk, backup, restore    the installation and its nodes
-//	level, feature                 feature levels
-//	migrate                        converting the records of earlier releases
+//	event, store, read             what front ends subscribe to and read
+//	error, value, text             refusals, the values of results, and validating text
+//	time, timeout, timer           desk time and its jumps, configurable durations, and deadlines
+//	level, feature, migrate        feature levels, and converting older data
+//	verify                         checking a desk's records against each other
 package desk
