@@ -12,7 +12,7 @@ import (
 // The value of IdleDaysSetting on a new desk, and its maximum.
 const (
 	DefaultIdleDays = 90
-	MaxIdleDays     = 3650
+	maxIdleDays     = 3650
 )
 
 // DisableIdleAccounts disables accounts that haven't signed in at a provider for IdleDaysSetting days. If
@@ -51,7 +51,7 @@ func (x *DisableIdleAccounts) apply(s *state) (Result, error) {
 // maxIdlePeriod returns the period in IdleDaysSetting, or 0 if the setting is off.
 func maxIdlePeriod(src ReadTx) time.Duration {
 	days, err := strconv.Atoi(settingOf(src, IdleDaysSetting))
-	if err != nil || days < 1 || days > MaxIdleDays {
+	if err != nil || days < 1 || days > maxIdleDays {
 		return 0
 	}
 	return time.Duration(days) * 24 * time.Hour

@@ -182,7 +182,7 @@ func (x *SetDepartment) apply(s *state) (Result, error) {
 	}
 
 	switch {
-	case len(d.Locations) > MaxLocations || slices.ContainsFunc(d.Locations, invalidLabel):
+	case len(d.Locations) > maxLocations || slices.ContainsFunc(d.Locations, invalidLabel):
 		return Result{}, refuseField(Invalid, "locations")
 	case !d.validTopicClasses():
 		return Result{}, refuseField(Invalid, "topics")

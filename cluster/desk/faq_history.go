@@ -9,8 +9,8 @@ const (
 	// long, so a restored answer still has them.
 	FAQHistoryTTL = sharedFileTTL
 
-	// MaxFAQVersions limits the old versions of one FAQ. The oldest is dropped first.
-	MaxFAQVersions = 10
+	// maxFAQVersions limits the old versions of one FAQ. The oldest is dropped first.
+	maxFAQVersions = 10
 )
 
 // FAQVersion is a question and answer that a save or an import has replaced. It belongs either to
@@ -74,7 +74,7 @@ func (s *state) keepFAQVersion(old, faq *FAQ) {
 	if len(earlier) > 0 {
 		version.N = earlier[0].N + 1
 	}
-	if len(earlier) >= MaxFAQVersions {
+	if len(earlier) >= maxFAQVersions {
 		remove(s, earlier[len(earlier)-1])
 	}
 	put(s, version)

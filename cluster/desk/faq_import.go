@@ -7,8 +7,8 @@ import (
 	"time"
 )
 
-// ImportUndo is how long an import can be undone.
-const ImportUndo = 24 * time.Hour
+// importUndo is how long an import can be undone.
+const importUndo = 24 * time.Hour
 
 // undoBatchSize is the batch size of UndoFAQImport and UndoImportItems, so that they don't block other
 // commands.
@@ -56,7 +56,7 @@ func (x *ImportFAQ) apply(s *state) (Result, error) {
 		return Result{}, refuseField(Invalid, FieldImport)
 	}
 
-	b := &faqBefore{Import: x.Import, Slug: x.FAQ.Slug, Left: s.now, By: s.staffActor(), Expires: s.now.Add(ImportUndo)}
+	b := &faqBefore{Import: x.Import, Slug: x.FAQ.Slug, Left: s.now, By: s.staffActor(), Expires: s.now.Add(importUndo)}
 	if old := s.visibleFAQ(x.FAQ.Slug); old != nil {
 		b.Was = *old
 	}

@@ -42,7 +42,7 @@ func (s *state) saveImportItem(i *importItem, r record) {
 	i.Left = recordHash(r)
 	i.By = s.staffActor()
 	i.At = s.now
-	i.Expires = s.now.Add(ImportUndo)
+	i.Expires = s.now.Add(importUndo)
 	put(s, i)
 }
 

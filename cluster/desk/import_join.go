@@ -44,7 +44,7 @@ func (s *state) recordImported(i *Import, number uint64, c *Conversation, last b
 		Ticket:     i.Kind == ImportedTickets,
 		Department: c.Department,
 		Opened:     c.Opened,
-		Refs:       c.Refs[:min(len(c.Refs), MaxSourceRefs)],
+		Refs:       c.Refs[:min(len(c.Refs), maxSourceRefs)],
 		Partial:    !last,
 		Redacted:   loadOr(s.tx, &importOrigin{Number: number}).Redacted,
 	}

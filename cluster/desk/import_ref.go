@@ -17,8 +17,8 @@ import (
 type SourceRef uint64
 
 const (
-	// MaxSourceRefs limits the refs of one record.
-	MaxSourceRefs = 20
+	// maxSourceRefs limits the refs of one record.
+	maxSourceRefs = 20
 
 	// joinWindow is how far apart two records can be and still be joined. It keeps apart equal IDs
 	// from systems that the library used at different times.
@@ -29,7 +29,7 @@ const (
 	bySource Index = "source" // SourceRef, time
 )
 
-// AppendSourceRefs appends the refs of the IDs in a cell, up to MaxSourceRefs in all. Words without
+// AppendSourceRefs appends the refs of the IDs in a cell, up to maxSourceRefs in all. Words without
 // a digit from 1 to 9 are not IDs.
 func AppendSourceRefs(refs []SourceRef, kind ImportKind, cell string) []SourceRef {
 	isSeparator := func(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune(",;|#[]", r) }
@@ -37,7 +37,7 @@ func AppendSourceRefs(refs []SourceRef, kind ImportKind, cell string) []SourceRe
 		id = strings.TrimLeft(strings.TrimSuffix(lower(id), ".0"), "0") // as a spreadsheet may save it
 		sum := sha256.Sum256([]byte(string(kind) + ":" + id))
 		ref := SourceRef(binary.BigEndian.Uint64(sum[:]))
-		if strings.ContainsAny(id, "123456789") && len(refs) < MaxSourceRefs && !slices.Contains(refs, ref) {
+		if strings.ContainsAny(id, "123456789") && len(refs) < maxSourceRefs && !slices.Contains(refs, ref) {
 			refs = append(refs, ref)
 		}
 	}

@@ -38,7 +38,7 @@ type Library struct {
 
 // The limits of a library.
 const (
-	MaxLibraries      = MaxDepartments
+	maxLibraries      = MaxDepartments
 	MaxLibraryProfile = 10_000 // characters in Card, and in Synonyms
 	maxContacts       = 20
 )
@@ -151,7 +151,7 @@ func (x *SetLibrary) apply(s *state) (Result, error) {
 	if err := l.check(s); err != nil {
 		return Result{}, err
 	}
-	if exceedsLimit(s, &l, "", MaxLibraries) {
+	if exceedsLimit(s, &l, "", maxLibraries) {
 		return Result{}, refuseField(Busy, FieldLibrary)
 	}
 

@@ -159,7 +159,7 @@ func (x *MailSecret) key() key     { return key(x.Account) }
 
 // Limits of mail accounts.
 const (
-	MaxMailAccounts = 100
+	maxMailAccounts = 100
 	maxMailSecret   = 32 << 10 // access tokens have several kB
 )
 
@@ -250,7 +250,7 @@ func (x *SetMailAccount) apply(s *state) (Result, error) {
 		return Result{}, refuseField(Exists, FieldID)
 	case was != nil && was.Version != a.Version:
 		return Result{}, refuseField(Conflict, FieldAccount)
-	case was == nil && len(find[MailAccount](s, Range{})) >= MaxMailAccounts:
+	case was == nil && len(find[MailAccount](s, Range{})) >= maxMailAccounts:
 		return Result{}, refuseField(Busy, FieldAccount)
 	}
 

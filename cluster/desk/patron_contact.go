@@ -11,9 +11,9 @@ import (
 // maxContactMailsPerDay limits the ContactPatron emails to one address per day.
 const maxContactMailsPerDay = 3
 
-// ContactPatronText returns the default text of a ContactPatron email. It must not change, because Apply has to
+// contactPatronText returns the default text of a ContactPatron email. It must not change, because Apply has to
 // write the same bytes on every node.
-func ContactPatronText(locale string) string {
+func contactPatronText(locale string) string {
 	language, _, _ := strings.Cut(strings.ToLower(locale), "-")
 	switch language {
 	case "es":
@@ -35,7 +35,7 @@ type ContactPatron struct {
 	Chat  uint64
 	Name  string
 	Email string
-	Text  string `since:"4"` // email body; "" = ContactPatronText
+	Text  string `since:"4"` // email body; "" = contactPatronText
 
 	Subject string `since:"6"` // "" = Text, which must then be one short line
 }
@@ -86,7 +86,7 @@ func (c *Chat) Unreached() bool {
 // createTicket creates the ticket and queues its email.
 func (x *ContactPatron) createTicket(s *state, chat *Chat) (Result, error) {
 	me := s.staffActor()
-	text := cmp.Or(x.Text, ContactPatronText(chat.Locale))
+	text := cmp.Or(x.Text, contactPatronText(chat.Locale))
 	t := s.newTicket(Ticket{
 		Department: chat.Department,
 		Subject:    cmp.Or(x.Subject, text),

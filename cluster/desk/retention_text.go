@@ -10,7 +10,7 @@ import (
 // The default and maximum values of TextYearsSetting.
 const (
 	DefaultTextYears = 10
-	MaxTextYears     = 100
+	maxTextYears     = 100
 )
 
 // faqMissTTL is how long a search without results is stored after it last happened.
@@ -24,7 +24,7 @@ func TextRetention(years int) time.Duration { return time.Duration(years) * 8766
 
 func textYears(src ReadTx) int {
 	years, err := strconv.Atoi(settingOf(src, TextYearsSetting))
-	if err != nil || years <= 0 || years > MaxTextYears {
+	if err != nil || years <= 0 || years > maxTextYears {
 		return DefaultTextYears
 	}
 	return years

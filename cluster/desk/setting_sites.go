@@ -10,7 +10,7 @@ import (
 
 // Limits on the number of websites and the length of their host names.
 const (
-	MaxSites       = 200
+	maxSites       = 200
 	maxSiteHostLen = 300
 )
 
@@ -28,7 +28,7 @@ func (x *ChangeSites) apply(s *state) (Result, error) {
 
 	updated := unique(append(loadSites(s.tx), x.Add...))
 	updated = slices.DeleteFunc(updated, func(site string) bool { return slices.Contains(x.Remove, site) })
-	if len(updated) > MaxSites {
+	if len(updated) > maxSites {
 		return Result{}, refuseField(Busy, "sites")
 	}
 

@@ -347,7 +347,7 @@ func adminSettings() []SettingInfo {
 			Description: "days without a sign-in after which a single sign-on account is disabled; a new desk has " + strconv.Itoa(DefaultIdleDays),
 			Kind:        NumberKind,
 			Min:         1,
-			Max:         MaxIdleDays,
+			Max:         maxIdleDays,
 			NeedsReauth: true,
 			Page:        "/people",
 			Label:       "Days without a sign-in",
@@ -380,7 +380,7 @@ func adminSettings() []SettingInfo {
 			Default:     strconv.Itoa(DefaultTextYears),
 			Kind:        NumberKind,
 			Min:         1,
-			Max:         MaxTextYears,
+			Max:         maxTextYears,
 			Page:        "/details",
 			Label:       "Years to keep transcripts",
 			Hint: "After this, the text of chats and tickets is deleted for good, and only their statistics remain. The default is " +

@@ -8,7 +8,7 @@ import (
 )
 
 const (
-	MaxOccupants   = 500  // clients in a room at the same time
+	maxOccupants   = 500  // clients in a room at the same time
 	MaxSubject     = 1000 // a room's subject, in characters
 	roomSecretSize = 32   // bytes
 )
@@ -70,7 +70,7 @@ func (x *JoinRoom) apply(s *state) (Result, error) {
 	}
 
 	occupant := &Occupant{Department: x.Department, Session: session.ID, Account: session.Account}
-	if exceedsLimit(s, occupant, departmentKey(x.Department), MaxOccupants) {
+	if exceedsLimit(s, occupant, departmentKey(x.Department), maxOccupants) {
 		return Result{}, refuseField(Busy, FieldRoom)
 	}
 

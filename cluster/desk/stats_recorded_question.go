@@ -73,7 +73,7 @@ func (t TimeSpent) Label() string {
 
 // Limits on recorded questions.
 const (
-	MaxLocations  = 50 // per department
+	maxLocations  = 50 // per department
 	maxBackdating = 2 * 366 * 24 * time.Hour
 )
 

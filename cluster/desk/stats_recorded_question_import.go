@@ -83,14 +83,14 @@ func (x *ImportQuestions) apply(s *state) (Result, error) {
 		}
 	}
 
-	i.Expires = s.now.Add(ImportUndo)
+	i.Expires = s.now.Add(importUndo)
 	put(s, i)
 	return s.emitQuestions(d.ID), nil
 }
 
 func (s *state) checkImportedQuestion(d *Department, q *RecordedQuestion) error {
 	switch {
-	case !validName(q.ID) || len(q.Refs) > MaxSourceRefs || len(q.Cells) > MaxQuestionCells:
+	case !validName(q.ID) || len(q.Refs) > maxSourceRefs || len(q.Cells) > MaxQuestionCells:
 		return refuseField(Invalid, FieldID)
 	case q.At <= 0 || q.At > s.now:
 		return refuseField(Invalid, "time")

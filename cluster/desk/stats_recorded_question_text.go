@@ -8,8 +8,8 @@ import (
 	"unicode/utf8"
 )
 
-// MaxQuestionText is the longest text of a recorded question, in characters.
-const MaxQuestionText = 2000
+// maxQuestionText is the longest text of a recorded question, in characters.
+const maxQuestionText = 2000
 
 // Values of Error.Field for the text of a recorded question.
 const (
@@ -61,7 +61,7 @@ func (s *state) setQuestionText(d *Department, q *RecordedQuestion, text string)
 	if err := d.CheckQuestionText(q, s.now); err != nil {
 		return err
 	}
-	if text != cleanText(text) || utf8.RuneCountInString(text) > MaxQuestionText {
+	if text != cleanText(text) || utf8.RuneCountInString(text) > maxQuestionText {
 		return refuseField(Invalid, FieldQuestionText)
 	}
 

@@ -31,13 +31,13 @@ const ForwardUndone = "forward-undone"
 
 // Values of [Error.Field] about forwards.
 const (
-	FieldForward       = "forward"        // Conflict: not possible on a forward; Busy: see MaxForwards
+	FieldForward       = "forward"        // Conflict: not possible on a forward; Busy: see maxForwards
 	FieldForwardPatron = "forward-patron" // a recipient is on the patron's side
 	FieldForwardItem   = "forward-item"   // NotFound: it cannot be included; Busy: too much text
 )
 
-// MaxForwards limits the forwards of one ticket.
-const MaxForwards = 20
+// maxForwards limits the forwards of one ticket.
+const maxForwards = 20
 
 // ForwardTicket starts a forward, whose number is the reply's Ticket. It does not answer the patron.
 // An unassigned ticket is assigned to the actor.
@@ -149,7 +149,7 @@ func (x *ForwardTicket) create(s *state, host *Ticket, items []ForwardItem) (*Ti
 
 	for _, number := range sources {
 		source := s.loadTicket(number)
-		if len(source.Forwards) >= MaxForwards {
+		if len(source.Forwards) >= maxForwards {
 			return nil, refuseField(Busy, FieldForward)
 		}
 		source.Forwards = append(source.Forwards, forward.Number)
