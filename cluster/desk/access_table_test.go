@@ -356,7 +356,7 @@ var objectless = map[string][]string{
 // TestCommandsNameWhatTheyTouch: an empty object is for the rights of nodes and administrators,
 // which know no borders.
 func TestCommandsNameWhatTheyTouch(t *testing.T) {
-	borderless := []string{"NodeOperations", "ManageDesk", "ManageStaff", "EraseRecords", "cmp.Or(row.May, ManageDesk)"} // settings are the whole desk's
+	borderless := []string{"NodeOperations", "ManageDesk", "ManageStaff", "EraseRecords", "cmp.Or(row.Permission, ManageDesk)"} // settings are the whole desk's
 	for name, permission := range listedCommands(t) {
 		if permission != "varies" && !slices.Contains(borderless, permission) {
 			t.Errorf("command.go: %s is listed with a right that has borders. Its apply has to authorize, and name what it touches.", name)

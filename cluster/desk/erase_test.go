@@ -126,7 +126,7 @@ func twoChatLog() (log []desk.Envelope) {
 // notTexts are the fields that hold no words about patrons, by the names of the table and the
 // field; without a field it is the whole table, without a table every field of that name.
 var notTexts = strings.Fields(`
-	.ID .IDs .Account .Staff .By .Owner .Joined .Watching .Answered .Involved .KeptFor .Rung .Heard .Declined .ClosedBy .Assignee .Department
+	.ID .IDs .Account .Staff .By .Owner .Joined .Watching .Answered .Involved .KeptFor .Rung .RingAcked .Declined .ClosedBy .Assignee .Department
 	.Departments .Library .Partner .With
 	.ReleasedBy .HandedOverBy .HandedOverFrom .FormerDepartments entry.Target chat.TranscriptLink
 	.SnoozedBy .Node .MadeBy .Attached .Session .Token .Hash .File .Blob .Variants .Slug .Import .Locale .Language .Type
