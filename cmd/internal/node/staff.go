@@ -18,6 +18,7 @@ import (
 	"refdesk/cmd/internal/node/searcher"
 	"refdesk/gateway/auth"
 	"refdesk/gateway/notify/push"
+	"refdesk/gateway/ops/adminops"
 	"refdesk/gateway/web/staff"
 	"refdesk/gateway/web/staff/admin"
 	"refdesk/gateway/web/staff/board"
@@ -65,32 +66,32 @@ func (d deviceStore) Devices(ctx context.Context, name string) (out []*desk.Devi
 // newPages creates the staff pages.
 func (n *Node) newPages(accounts *auth.Service) (*staff.Pages, error) {
 	deps := staff.Deps{
-		Frame:     n.web,
-		Store:     n.store,
-		Accounts:  accounts,
-		Provider:  n.sso.OIDC,
-		Directory: n.sso.LDAPIssuer,
-		Rules:     n.sso.Rules,
-		Console:   n.router.Console(),
-		Problems:  n.monitor.Current,
-		APISearch: n.search,
-		APIFiles:  mailadapter.Mailer{Bridge: n.mail},
-		Board:     board.Deps{Events: n.events, Hints: n.hub, Files: n.files},
-		Tickets:   tickets.Deps{Originals: &mailadapter.Originals{Blobs: n.store.Files}, Searcher: n.search},
+		Frame:      n.web,
+		Store:      n.store,
+		Accounts:   accounts,
+		Provider:   n.sso.OIDC,
+		Directory:  n.sso.LDAPIssuer,
+		Rules:      n.sso.Rules,
+		Console:    n.router.Console(),
+		Problems:   n.monitor.Current,
+		Mailer:     mailadapter.Mailer{Bridge: n.mail},
+		MailStatus: mailadapter.Mailer{Bridge: n.mail}.Status,
+		APISearch:  n.search,
+		APIFiles:   mailadapter.Mailer{Bridge: n.mail},
+		Board:      board.Deps{Events: n.events, Hints: n.hub, Files: n.files},
+		Tickets:    tickets.Deps{Originals: &mailadapter.Originals{Blobs: n.store.Files}, Searcher: n.search},
 		Admin: admin.Deps{
-			Connect:    n.xmppClientSettings(),
-			ChatURL:    n.cfg.HTTP.PublicURL,
-			Mailer:     mailadapter.Mailer{Bridge: n.mail},
-			Captured:   n.mail.Captured,
-			MailStatus: mailadapter.Mailer{Bridge: n.mail}.Status,
-			Cluster:    health.ClusterView{Monitor: n.monitor},
-			FAQSearch:  searcher.AdminFAQs{FAQs: n.search.FAQs},
-			Accounts:   n.mail,
-			Patrons:    n.directory,
-			Files:      n.store.Files,
-			Push:       n.push,
-			Webhooks:   n.mail,
-			SMS:        n.mail.SMS(),
+			Connect:   n.xmppClientSettings(),
+			ChatURL:   n.cfg.HTTP.PublicURL,
+			Captured:  n.mail.Captured,
+			Cluster:   health.ClusterView{Monitor: n.monitor},
+			FAQSearch: searcher.AdminFAQs{FAQs: n.search.FAQs},
+			Accounts:  n.mail,
+			Patrons:   n.directory,
+			Files:     n.store.Files,
+			Push:      n.push,
+			Webhooks:  n.mail,
+			SMS:       n.mail.SMS(),
 		},
 	}
 
@@ -124,8 +125,8 @@ func (n *Node) newPush() *push.Sender {
 }
 
 // xmppClientSettings returns the settings that staff enter in their XMPP clients.
-func (n *Node) xmppClientSettings() admin.Connect {
-	c := admin.Connect{
+func (n *Node) xmppClientSettings() adminops.Connect {
+	c := adminops.Connect{
 		Domain: n.cfg.Desk.Domain,
 		Bot:    "desk@" + n.cfg.ChatDomain(),
 		Port:   listeners.Port(n.cfg.XMPP.Listen),

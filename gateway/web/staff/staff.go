@@ -17,6 +17,7 @@ import (
 	"refdesk/gateway/auth"
 	"refdesk/gateway/auth/signon"
 	"refdesk/gateway/console"
+	"refdesk/gateway/ops/adminops"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/staff/admin"
 	"refdesk/gateway/web/staff/api"
@@ -44,6 +45,11 @@ type Deps struct {
 	// Problems returns the desk's health problems without blocking. It is optional.
 	Problems func() []string
 
+	// Mailer sends invitations and other email to staff. If it is nil, pages show the link instead.
+	Mailer adminops.Mailer
+	// MailStatus reports whether email to staff can be sent. If it is nil, it can.
+	MailStatus func(context.Context) (adminops.MailStatus, error)
+
 	// Without these, the staff API cannot search or accept files.
 	APISearch api.Searcher
 	APIFiles  api.FileKeeper
@@ -68,6 +74,8 @@ func New(cfg session.Config, deps Deps) (*Pages, error) {
 	s.Directory = deps.Directory
 	s.Rules = deps.Rules
 	s.Problems = deps.Problems
+	s.Mailer = deps.Mailer
+	s.MailStatus = deps.MailStatus
 	if s.Provider == nil {
 		s.Provider = func() *signon.OIDC { return nil }
 	}

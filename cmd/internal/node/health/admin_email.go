@@ -14,7 +14,7 @@ import (
 	"refdesk/cluster/lib/disk"
 	"refdesk/cluster/lib/lifetime"
 	"refdesk/cmd/internal/node/datadir"
-	"refdesk/gateway/web/staff/admin"
+	"refdesk/gateway/ops/adminops"
 )
 
 var adminEmailJob = lifetime.Job{
@@ -63,7 +63,7 @@ func (r Status) sendsEmail() bool {
 }
 
 // alertRoute returns how problems reach an admin who is not signed in.
-func (m *Monitor) alertRoute(ctx context.Context) (route admin.AlertRoute, err error) {
+func (m *Monitor) alertRoute(ctx context.Context) (route adminops.AlertRoute, err error) {
 	off, err := m.setting(ctx, desk.NoAdminEmailSetting)
 	if err != nil {
 		return route, err

@@ -13,7 +13,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/membership"
 	"refdesk/cmd/internal/node/preflight"
-	"refdesk/gateway/web/staff/admin"
+	"refdesk/gateway/ops/adminops"
 	"refdesk/gateway/xmpp/component"
 )
 
@@ -21,7 +21,7 @@ import (
 func (m *Monitor) sharedURLProblems() []problem {
 	x := m.Prober.Failure()
 	return nonEmpty(problem{
-		topic: admin.TopicAddress,
+		topic: adminops.TopicAddress,
 		title: "The desk's URL is unreachable",
 		text:  cmp.Or(x.DNSProblem, x.SharedProblem),
 	})
@@ -45,7 +45,7 @@ func (m *Monitor) certificateProblems() []problem {
 
 	s := m.Certs.State()
 	p := problem{
-		topic: admin.TopicCertificate,
+		topic: adminops.TopicCertificate,
 		text:  s.Problem,
 		title: "The desk's certificate needs attention",
 		local: m.CurrentConfig().TLS.ACME.Email == "",
@@ -60,7 +60,7 @@ func (m *Monitor) certificateProblems() []problem {
 // proxyProblems reports a reverse proxy that is missing from http.trusted_proxies.
 func (m *Monitor) proxyProblems() []problem {
 	return nonEmpty(problem{
-		topic: admin.TopicAddress,
+		topic: adminops.TopicAddress,
 		local: true,
 		title: "Nobody can sign in at " + m.Store.NodeID,
 		text:  preflight.Proxy(m.CurrentConfig()),
@@ -102,7 +102,7 @@ func (m *Monitor) backupDirProblems() []problem {
 	}
 
 	return []problem{{
-		topic: admin.TopicBackup,
+		topic: adminops.TopicBackup,
 		local: true,
 		title: m.Store.NodeID + " can't write backups",
 		text:  bridge.DescribeBackupProblem(reason),
@@ -117,7 +117,7 @@ func (m *Monitor) backupProblems(ctx context.Context, members []membership.Membe
 	}
 
 	stored, _ := desk.Read(ctx, m.Store, m.Store.Actor(), desk.Reader.BackupStatus)
-	return []problem{{topic: admin.TopicBackup, hasEvent: stored.Problem != "", text: bridge.DescribeBackupProblem(b.Problem)}}
+	return []problem{{topic: adminops.TopicBackup, hasEvent: stored.Problem != "", text: bridge.DescribeBackupProblem(b.Problem)}}
 }
 
 // reloadProblems reports a failed reload until one succeeds.

@@ -11,7 +11,7 @@ import (
 	"refdesk/bridge"
 	"refdesk/bridge/webhook/target"
 	"refdesk/cluster/desk"
-	"refdesk/gateway/web/staff/admin"
+	"refdesk/gateway/ops/adminops"
 	"refdesk/gateway/wording"
 )
 
@@ -66,7 +66,7 @@ func (m *Monitor) mailQueueProblems(ctx context.Context) []problem {
 	}
 
 	const title = "No mail account can send"
-	return []problem{{topic: admin.TopicMail, title: title, text: fmt.Sprintf(
+	return []problem{{topic: adminops.TopicMail, title: title, text: fmt.Sprintf(
 		"%s, and patrons are waiting for %s. %s",
 		title, wording.CountPlain(w.TicketMails, "email"), advice,
 	)}}
@@ -87,7 +87,7 @@ func (m *Monitor) suspendedMailProblems(ctx context.Context) []problem {
 			}
 
 			title := "The mail account of " + a.Name() + " is disabled"
-			out = append(out, problem{topic: admin.TopicMail, title: title, text: fmt.Sprintf(
+			out = append(out, problem{topic: adminops.TopicMail, title: title, text: fmt.Sprintf(
 				"%s, and patrons are waiting for %s. A library's replies are not sent from another library's mailbox. "+
 					"Enable the account under Mail accounts.", title, waiting,
 			)})
@@ -108,7 +108,7 @@ func (m *Monitor) alertMailProblems() []problem {
 	}
 
 	const title = "Alerts cannot be emailed"
-	return []problem{{topic: admin.TopicMail, failedAlert: true, title: title, text: title +
+	return []problem{{topic: adminops.TopicMail, failedAlert: true, title: title, text: title +
 		", because no mail account can send. Add one with refdesk mail add, or remove the email addresses from alarm.targets."}}
 }
 
@@ -149,7 +149,7 @@ func (m *Monitor) mailProblems(ctx context.Context) (out []problem) {
 	for _, a := range accounts {
 		if a.Problem != "" {
 			out = append(out, problem{
-				topic:      admin.TopicMail,
+				topic:      adminops.TopicMail,
 				hasEvent:   true,
 				userCaused: bridge.IsRefusalProblem(a.MailAccountStatus),
 				text:       bridge.DescribeMailAccountProblem(a.account, a.MailAccountStatus),
@@ -166,7 +166,7 @@ func (m *Monitor) mailProblems(ctx context.Context) (out []problem) {
 func (m *Monitor) MailFailing() bool { return m.mailFailing.Load() }
 
 func (p problem) isMailAccountFailure() bool {
-	return p.topic == admin.TopicMail && p.hasEvent && !p.userCaused
+	return p.topic == adminops.TopicMail && p.hasEvent && !p.userCaused
 }
 
 // incomingMailProblems reports skipped emails, and questions that get no acknowledgement.
@@ -180,7 +180,7 @@ func (m *Monitor) incomingMailProblems(ctx context.Context, now time.Time) []pro
 
 		if r.AutomaticMailLimited(desk.TimeOf(now)) {
 			const title = "The hourly limit on automatic emails was reached"
-			out = append(out, problem{topic: admin.TopicMail, userCaused: true, title: title, text: title +
+			out = append(out, problem{topic: adminops.TopicMail, userCaused: true, title: title, text: title +
 				". New questions still become tickets and staff replies are sent, but some patrons get no acknowledgement. " +
 				"Check the newest tickets for spam."})
 		}
@@ -204,5 +204,5 @@ func skippedMailProblem(a *desk.MailAccount, state desk.MailboxState) problem {
 	default:
 		text += fmt.Sprintf(" To clear this warning, run refdesk mail dismiss %s.", a.ID)
 	}
-	return problem{topic: admin.TopicMail, userCaused: state.Importable() == 0, title: title, text: text}
+	return problem{topic: adminops.TopicMail, userCaused: state.Importable() == 0, title: title, text: text}
 }

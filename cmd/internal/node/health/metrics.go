@@ -15,7 +15,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/store"
 	"refdesk/cmd/internal/buildinfo"
-	"refdesk/gateway/web/staff/admin"
+	"refdesk/gateway/ops/adminops"
 )
 
 // collectTimeout limits one scrape.
@@ -60,7 +60,7 @@ func (c collector) Collect(to chan<- prometheus.Metric) {
 	set("build_info", 1, "Always 1, labelled with the refdesk version.", "version", buildinfo.Version)
 	s, _ := c.monitor.Status(ctx) // errors are reported in s.Error
 	c.collectStatus(ctx, s, set)
-	c.collectWorkload(ctx, s.countProblems(admin.TopicMail), set)
+	c.collectWorkload(ctx, s.countProblems(adminops.TopicMail), set)
 	c.collectJobs(set)
 	for kind, n := range c.sessions() {
 		set("sessions", float64(n),
@@ -106,7 +106,7 @@ func (c collector) collectStatus(ctx context.Context, s Status, set gauge) {
 		}
 		set("backup_last_success_timestamp_seconds", made, "Start time of the last successful nightly backup; 0 if there is none.")
 		set("backup_last_success_size_bytes", float64(b.Bytes), "Size of the last successful nightly backup.")
-		set("backup_failed", boolValue(s.countProblems(admin.TopicBackup) > 0),
+		set("backup_failed", boolValue(s.countProblems(adminops.TopicBackup) > 0),
 			"1 if something is wrong with the nightly backup.")
 	}
 }

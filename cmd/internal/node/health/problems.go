@@ -13,13 +13,13 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
 	"refdesk/cluster/membership"
-	"refdesk/gateway/web/staff/admin"
+	"refdesk/gateway/ops/adminops"
 )
 
 // problem is a condition that needs an admin's attention.
 type problem struct {
-	text  string      // symptom, cause and remedy
-	topic admin.Topic // related setup step, if any
+	text  string         // symptom, cause and remedy
+	topic adminops.Topic // related setup step, if any
 	// title is the alert's subject, and identifies the problem for as long as it lasts. It is empty
 	// if the alert is raised elsewhere: by CheckQuorum, through the Raft log for mail and backups,
 	// or by the peer that has the problem.

@@ -31,7 +31,7 @@ import (
 	"refdesk/cmd/internal/node/replica"
 	"refdesk/cmd/internal/node/sso"
 	"refdesk/cmd/internal/node/xmpplink"
-	"refdesk/gateway/web/staff/admin"
+	"refdesk/gateway/ops/adminops"
 )
 
 // Monitor inspects a node's components. All exported fields except Certs must be set.
@@ -201,7 +201,7 @@ func (m *Monitor) Status(ctx context.Context) (Status, error) {
 }
 
 // countProblems returns the number of problems with the given topic.
-func (r Status) countProblems(topic admin.Topic) (n int) {
+func (r Status) countProblems(topic adminops.Topic) (n int) {
 	for _, p := range r.details {
 		if p.topic == topic {
 			n++
@@ -210,18 +210,18 @@ func (r Status) countProblems(topic admin.Topic) (n int) {
 	return n
 }
 
-// ClusterView implements admin.Cluster for the staff pages.
+// ClusterView implements adminops.Cluster for the staff pages.
 type ClusterView struct{ Monitor *Monitor }
 
-// LogHolds implements admin.Cluster.
+// LogHolds implements adminops.Cluster.
 func (v ClusterView) LogHolds(ctx context.Context, words ...string) (bool, error) {
 	return v.Monitor.Store.LogHolds(ctx, words...)
 }
 
-// Nodes implements admin.Cluster.
-func (v ClusterView) Nodes(ctx context.Context) (admin.ClusterStatus, error) {
+// Nodes implements adminops.Cluster.
+func (v ClusterView) Nodes(ctx context.Context) (adminops.ClusterStatus, error) {
 	r, err := v.Monitor.Status(ctx)
-	out := admin.ClusterStatus{
+	out := adminops.ClusterStatus{
 		Here:    r.ID,
 		Leader:  r.Leader,
 		Term:    r.Term,
@@ -242,12 +242,12 @@ func (v ClusterView) Nodes(ctx context.Context) (admin.ClusterStatus, error) {
 
 	for _, p := range r.details {
 		if p.text != r.Summary {
-			out.Problems = append(out.Problems, admin.Problem{Topic: p.topic, Text: p.text})
+			out.Problems = append(out.Problems, adminops.Problem{Topic: p.topic, Text: p.text})
 		}
 	}
 
 	for _, x := range r.Nodes {
-		out.Nodes = append(out.Nodes, admin.NodeRow{
+		out.Nodes = append(out.Nodes, adminops.NodeRow{
 			ID: x.ID, Address: x.Address, URL: x.URL, Voter: x.Voter, Leader: x.Leader, Up: x.Up,
 			Silent: time.Duration(x.Silent) * time.Millisecond, Lag: x.Lag, Level: x.Level, DiskFree: x.DiskFree,
 			Version: x.Version, Hold: x.Hold, SearchModel: x.SearchModel,

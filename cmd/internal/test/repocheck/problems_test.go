@@ -95,7 +95,7 @@ func TestProblemReadersDoNotDiagnose(t *testing.T) {
 			switch n := n.(type) {
 			case *ast.SelectorExpr:
 				statusNames := []string{"Problem", "Refused", "Permanent", "MailAccountStatus", "BackupStatus"}
-				wrong = slices.Contains(statusNames, n.Sel.Name) && fmt.Sprint(n.X) != "admin"
+				wrong = slices.Contains(statusNames, n.Sel.Name) && fmt.Sprint(n.X) != "adminops"
 			case *ast.CompositeLit:
 				wrong = n.Type != nil && types.ExprString(n.Type) == "problem"
 			case *ast.CallExpr:

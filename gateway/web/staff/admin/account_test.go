@@ -127,7 +127,7 @@ func TestBoardLink(t *testing.T) {
 
 // Without a mailer, the invitation link is shown once to the admin.
 func TestInvitationWithoutMail(t *testing.T) {
-	l := stafftest.NewLibrary(t, func(_ *session.Config, d *staff.Deps) { d.Admin.Mailer = nil })
+	l := stafftest.NewLibrary(t, func(_ *session.Config, d *staff.Deps) { d.Mailer = nil })
 	v := l.As("rosa")
 	p := v.Post("/people/ben/invite", "kind", "invite")
 	p.AssertContains(t, http.StatusOK, "since there is no email address")
@@ -144,7 +144,7 @@ func TestInvitationWithoutMail(t *testing.T) {
 func TestInvitationWhenMailIsStalled(t *testing.T) {
 	var post adminops.MailStatus
 	l := stafftest.NewLibrary(t, func(_ *session.Config, d *staff.Deps) {
-		d.Admin.MailStatus = func(context.Context) (adminops.MailStatus, error) { return post, nil }
+		d.MailStatus = func(context.Context) (adminops.MailStatus, error) { return post, nil }
 	})
 	v := l.As("rosa")
 	v.Get("/people/rosa").AssertContains(t, http.StatusOK, "Links are sent to their email address", "Show the link here instead")

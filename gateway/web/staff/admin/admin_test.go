@@ -7,10 +7,12 @@ package admin
 import (
 	"strings"
 	"testing"
+
+	"refdesk/gateway/ops/adminops"
 )
 
 func TestEachClientHasSettings(t *testing.T) {
-	s := xmppSettings{Account: "ana", Connect: Connect{
+	s := xmppSettings{Account: "ana", Connect: adminops.Connect{
 		Domain: "d.example",
 		Bot:    "desk@chat.d.example",
 		Host:   "127.0.0.1",
@@ -55,7 +57,7 @@ func TestAsSentence(t *testing.T) {
 // A server entered by hand overrides the SRV record, which a desk needs if its domain points at a
 // reverse proxy on another machine.
 func TestClientStepsPreferServerDiscovery(t *testing.T) {
-	s := xmppSettings{Account: "ana", Connect: Connect{Domain: "d.example", Port: 5222}}
+	s := xmppSettings{Account: "ana", Connect: adminops.Connect{Domain: "d.example", Port: 5222}}
 	for _, c := range xmppClients() {
 		for _, step := range c.Steps(s) {
 			if strings.Contains(step, "d.example, port") && !strings.HasPrefix(step, "If it doesn't find the server") {

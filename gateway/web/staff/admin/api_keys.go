@@ -15,8 +15,6 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-const apiKeysPath = "/api-keys"
-
 var scopeLabels = map[string]string{
 	desk.ScopeCreateTickets:   "Create tickets",
 	desk.ScopeReadTickets:     "Read tickets’ status, times and tags",
@@ -54,10 +52,10 @@ func (p *Pages) showAPIKeys(w http.ResponseWriter, r *http.Request, who *session
 		data.Scopes = append(data.Scopes, form.NewChoice(scope, scopeLabels[scope], slices.Contains(data.Typed.Scopes, scope)))
 	}
 
-	page := session.Page{Title: "API keys", Section: apiKeysPath, Data: &data, Err: formErr}
+	page := session.Page{Title: "API keys", Section: session.APIKeysPath, Data: &data, Err: formErr}
 	return p.Show(w, r, who, "api-keys", page, func(rd desk.Reader) error {
 		views := rd.DepartmentNames()
-		data.Departments = departmentChoices(views, data.Typed.Departments...)
+		data.Departments = form.DepartmentChoices(views, data.Typed.Departments...)
 		departmentName := session.DepartmentNames(views)
 		zone := rota.DefaultZone(rd)
 
@@ -90,7 +88,7 @@ func (p *Pages) AddAPIKey(w http.ResponseWriter, r *http.Request, who *session.I
 		Expires:     form.Field(r, "expires"),
 	}
 
-	key, secret, err := p.formManager(r, who).AddAPIKey(r.Context(), x)
+	key, secret, err := p.FormManager(r, who).AddAPIKey(r.Context(), x)
 	if err != nil {
 		return p.showAPIKeys(w, r, who, apiKeysData{Typed: x}, err)
 	}
@@ -100,6 +98,6 @@ func (p *Pages) AddAPIKey(w http.ResponseWriter, r *http.Request, who *session.I
 // RevokeAPIKey handles POST /api-keys/{id}/revoke.
 func (p *Pages) RevokeAPIKey(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	name := r.PathValue("id")
-	err := p.formManager(r, who).RevokeAPIKey(r.Context(), name)
-	return p.finish(w, r, apiKeysPath, "The API key "+name+" was revoked.", err)
+	err := p.FormManager(r, who).RevokeAPIKey(r.Context(), name)
+	return p.Finish(w, r, session.APIKeysPath, "The API key "+name+" was revoked.", err)
 }

@@ -121,16 +121,16 @@ func auditLink(a *desk.AuditEntry) string {
 	kind, name, _ := strings.Cut(a.Of, " ")
 	switch {
 	case a.Of == desk.AuditChat:
-		return "/chats/" + formatNonZero(a.Ref)
+		return "/chats/" + form.FormatNonZero(a.Ref)
 	case a.Of == desk.AuditTicket, a.Of == "library of ticket":
-		return "/tickets/" + formatNonZero(a.Ref)
+		return "/tickets/" + form.FormatNonZero(a.Ref)
 	case strings.HasPrefix(a.What, "erasure"):
-		return "/erase/" + formatNonZero(a.Ref)
+		return "/erase/" + form.FormatNonZero(a.Ref)
 	case a.What != desk.AuditChanged:
 	case kind == "term", kind == "settings":
 		return "/departments/" + account
 	case kind == "API":
-		return apiKeysPath
+		return session.APIKeysPath
 	case kind == "staff":
 		return "/people/" + name
 	case hasOwner && strings.HasPrefix(a.Of, desk.AuditDirectory):
@@ -167,22 +167,22 @@ func auditText(a *desk.AuditEntry, zone *time.Location) string {
 	case desk.AuditRead:
 		return "read " + describeRead(a)
 	case desk.AuditCreated:
-		return "created ticket " + formatNonZero(a.Ref)
+		return "created ticket " + form.FormatNonZero(a.Ref)
 	case desk.AuditAnswered:
-		return "answered the call for help in chat " + formatNonZero(a.Ref)
+		return "answered the call for help in chat " + form.FormatNonZero(a.Ref)
 	case desk.AuditRedacted:
 		if a.Of == desk.AuditChecked {
-			return "marked a message as checked for redacted text in ticket " + formatNonZero(a.Ref)
+			return "marked a message as checked for redacted text in ticket " + form.FormatNonZero(a.Ref)
 		}
-		return "redacted text or a file in " + a.Of + " " + formatNonZero(a.Ref)
+		return "redacted text or a file in " + a.Of + " " + form.FormatNonZero(a.Ref)
 	case desk.AuditExported:
 		return "downloaded " + auditSubject(a.Of)
 	case desk.AuditChanged:
 		return describeChange(a)
 	case string(desk.ErasureBegun):
-		return "started erasure " + formatNonZero(a.Ref) + " of a " + a.Of
+		return "started erasure " + form.FormatNonZero(a.Ref) + " of a " + a.Of
 	case string(desk.ErasureDone):
-		return "finished erasure " + formatNonZero(a.Ref) + " on every node: " + formatNonZero(a.Count) + " records"
+		return "finished erasure " + form.FormatNonZero(a.Ref) + " on every node: " + form.FormatNonZero(a.Count) + " records"
 	}
 
 	return a.What + " " + a.Of
@@ -220,9 +220,9 @@ func describeRead(a *desk.AuditEntry) string {
 	case a.Of == desk.AuditDirectory:
 		return "patron directory entries"
 	case a.Owner != "":
-		return a.Of + " " + formatNonZero(a.Ref) + " (assigned to " + a.Owner + ")"
+		return a.Of + " " + form.FormatNonZero(a.Ref) + " (assigned to " + a.Owner + ")"
 	}
-	return a.Of + " " + formatNonZero(a.Ref)
+	return a.Of + " " + form.FormatNonZero(a.Ref)
 }
 
 // AuditFile handles GET /audit.csv, which exports the audit log, newest first.
@@ -239,14 +239,14 @@ func (p *Pages) AuditFile(w http.ResponseWriter, r *http.Request, who *session.I
 	}}
 	part := desk.PageRequest{Limit: 1000}
 
-	setDownloadHeaders(w, "audit.csv", csvType)
+	session.SetDownloadHeaders(w, "audit.csv", session.CSVType)
 	out := csv.NewWriter(w)
 	for {
 		found, err := desk.Get(r.Context(), p, who.Actor, func(rd desk.Reader) desk.Page[*desk.AuditEntry] {
 			return rd.AuditLog(f, part)
 		})
 		if err != nil {
-			p.abortExport(r, who, "audit log", err)
+			p.AbortExport(r, who, "audit log", err)
 		}
 
 		for _, a := range found.Rows {
@@ -263,9 +263,9 @@ func (p *Pages) AuditFile(w http.ResponseWriter, r *http.Request, who *session.I
 			})
 		}
 
-		_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(exportWriteTimeout)) // unsupported by test recorders
+		_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(session.ExportWriteTimeout)) // unsupported by test recorders
 		if err := out.WriteAll(rows); err != nil {
-			p.abortExport(r, who, "audit log", err)
+			p.AbortExport(r, who, "audit log", err)
 		}
 		if found.After == "" {
 			return nil

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/wording"
 )
 
@@ -61,7 +62,7 @@ func auditSubject(of string) string {
 // describeChange describes an AuditChanged entry.
 func describeChange(a *desk.AuditEntry) string {
 	if a.Of == "library of ticket" {
-		return "moved ticket " + formatNonZero(a.Ref) + " to another library"
+		return "moved ticket " + form.FormatNonZero(a.Ref) + " to another library"
 	}
 	if a.Of == "FAQ import" && a.How == desk.AuditRemoved {
 		return "undid an import of FAQs"
@@ -78,7 +79,7 @@ func describeChange(a *desk.AuditEntry) string {
 	case "staff":
 		return verb + " " + name + "’s account"
 	case desk.AuditBan:
-		return verb + " a ban on the patron in chat " + formatNonZero(a.Ref)
+		return verb + " a ban on the patron in chat " + form.FormatNonZero(a.Ref)
 	case "sign-ins":
 		return "signed out everywhere with “That wasn’t me”"
 	case "published":

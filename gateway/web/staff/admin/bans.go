@@ -5,7 +5,6 @@ package admin
 import (
 	"fmt"
 	"net/http"
-	"strings"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/web/staff/session"
@@ -29,7 +28,7 @@ type bansData struct {
 
 // BansPage handles GET /bans, which lists the bans in the libraries that the user leads.
 func (p *Pages) BansPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	data := bansData{Campus: p.campusNetworks()}
+	data := bansData{Campus: p.FormatCampusNetworks()}
 	page := session.Page{Title: "Bans", Section: "/bans", Data: &data}
 	return p.Show(w, r, who, "bans", page, func(rd desk.Reader) error {
 		data.OnRequest = rd.HasBrowserBans()
@@ -57,13 +56,4 @@ func (p *Pages) LiftBan(w http.ResponseWriter, r *http.Request, who *session.Ide
 		return p.NotDone(w, r, "/bans", "Your library has no such ban. Perhaps a colleague has lifted it already.")
 	}
 	return err
-}
-
-// campusNetworks formats the shared networks from the desk's setting and the node's configuration.
-func (p *Pages) campusNetworks() string {
-	var all []string
-	for _, network := range p.Server.CampusNetworks() {
-		all = append(all, network.String())
-	}
-	return strings.Join(all, ", ")
 }

@@ -18,7 +18,7 @@ func TestLeadsSeeAndLiftTheirLibrarysBans(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	chat := askNorth(l)
+	chat := stafftest.AskNorth(l)
 	l.Do("nils", &desk.ClaimChat{Chat: chat})
 	l.Do("nils", &desk.BanPatron{Chat: chat, Address: true})
 	nora := l.As("nora")

@@ -27,11 +27,6 @@ type colleaguesData struct {
 	GroupsWarning string // see adminops.Manager.GroupsWarning
 }
 
-// colleaguesOf returns a library's staff, sorted by account.
-func colleaguesOf(rd desk.Reader, l *desk.Library) []*desk.Staff {
-	return slices.DeleteFunc(rd.StaffList(), func(p *desk.Staff) bool { return !l.Employs(p) })
-}
-
 // ColleaguesPage handles GET /libraries/{id}/people. With a trailing /{account}, it loads that
 // staff member into the form.
 func (p *Pages) ColleaguesPage(w http.ResponseWriter, r *http.Request, who *session.Identity, l *desk.Library) error {
@@ -48,7 +43,7 @@ func (p *Pages) showColleagues(
 ) error {
 	data.ID = l.ID
 	data.Edit = r.PathValue("account")
-	warning, err := p.Manager(who.Actor).GroupsWarning(r.Context(), data.Edit)
+	warning, err := p.AdminManager(who.Actor).GroupsWarning(r.Context(), data.Edit)
 	if err != nil {
 		return err
 	}
@@ -56,7 +51,7 @@ func (p *Pages) showColleagues(
 	data.GroupsWarning = warning
 	page := session.Page{Title: "Staff of " + l.Name, Section: "/libraries", Data: &data, Err: formErr}
 	return p.Show(w, r, who, "colleagues", page, func(rd desk.Reader) error {
-		data.People = colleaguesOf(rd, l)
+		data.People = session.ColleaguesOf(rd, l)
 		if data.Edit != "" {
 			i := slices.IndexFunc(data.People, func(member *desk.Staff) bool { return member.Account == data.Edit })
 			if i < 0 {
@@ -71,14 +66,14 @@ func (p *Pages) showColleagues(
 		}
 
 		views := slices.DeleteFunc(rd.DepartmentNames(), func(v desk.DepartmentView) bool {
-			assignable := slices.Contains(l.Departments, v.ID) && managesDepartment(who, v.ID)
+			assignable := slices.Contains(l.Departments, v.ID) && who.Manages(v.ID)
 			return !slices.Contains(data.Form.Departments, v.ID) && !assignable
 		})
 		if data.Form.Departments == nil && len(views) > 0 {
 			data.Form.Departments = []string{views[0].ID}
 		}
 
-		data.Departments = departmentChoices(views, data.Form.Departments...)
+		data.Departments = form.DepartmentChoices(views, data.Form.Departments...)
 		data.Roles = slices.DeleteFunc(roleChoices(data.Form.Role), func(c form.Choice) bool {
 			return c.Value == desk.RoleAdmin.String() && !c.On
 		})
@@ -89,7 +84,7 @@ func (p *Pages) showColleagues(
 // SetColleague handles POST /libraries/{id}/people/{account}.
 func (p *Pages) SetColleague(w http.ResponseWriter, r *http.Request, who *session.Identity, l *desk.Library) error {
 	f := parsePersonForm(r)
-	member, effects, err := p.formManager(r, who).ChangeStaff(r.Context(), r.PathValue("account"), func(x *adminops.Person) {
+	member, effects, err := p.FormManager(r, who).ChangeStaff(r.Context(), r.PathValue("account"), func(x *adminops.Person) {
 		f.Disabled = x.Disabled
 		*x = f
 	})
@@ -113,12 +108,12 @@ func (p *Pages) DisableColleague(w http.ResponseWriter, r *http.Request, who *se
 // member.
 func (p *Pages) AddColleague(w http.ResponseWriter, r *http.Request, who *session.Identity, l *desk.Library) error {
 	f := parsePersonForm(r)
-	member, err := p.formManager(r, who).AddStaff(r.Context(), f)
+	member, err := p.FormManager(r, who).AddStaff(r.Context(), f)
 	if err != nil {
 		return p.showColleagues(w, r, who, l, colleaguesData{Form: f}, err)
 	}
 
-	x, err := p.formManager(r, who).Invite(r.Context(), member.Account, desk.LinkInvite, true)
+	x, err := p.FormManager(r, who).Invite(r.Context(), member.Account, desk.LinkInvite, true)
 	switch {
 	case x.Link == "":
 		return err

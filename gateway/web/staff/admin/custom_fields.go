@@ -75,7 +75,7 @@ func (p *Pages) FieldsPage(w http.ResponseWriter, r *http.Request, who *session.
 func (p *Pages) showFields(
 	w http.ResponseWriter, r *http.Request, who *session.Identity, d *desk.Department, typed fieldForm, formErr error,
 ) error {
-	data := &fieldsData{Department: d, MayChange: managesDepartment(who, d.ID)}
+	data := &fieldsData{Department: d, MayChange: who.Manages(d.ID)}
 	page := session.Page{Title: "Custom fields, " + d.Name, Section: "/departments", Data: data, Err: formErr}
 	return p.Show(w, r, who, "customfields", page, func(rd desk.Reader) error {
 		if rd.IsPartner(d.ID) {
@@ -105,13 +105,13 @@ func showCurrentRouteTags(rd desk.Reader, d *desk.Department, questions []fieldF
 
 // ChangeField handles POST /departments/{id}/fields.
 func (p *Pages) ChangeField(w http.ResponseWriter, r *http.Request, who *session.Identity, d *desk.Department) error {
-	if !managesDepartment(who, d.ID) {
+	if !who.Manages(d.ID) {
 		return &desk.Error{Code: desk.NotAllowed}
 	}
 
 	page := "/departments/" + d.ID + "/fields"
 	change := adminops.FieldChange{Department: d.ID, Name: form.Field(r, "name")}
-	if change.Name != "" && p.isStaleForm(r, who, activeFieldFingerprint(d, change.Name)) {
+	if change.Name != "" && p.IsStaleForm(r, who, activeFieldFingerprint(d, change.Name)) {
 		return p.NotDone(w, r, page, "Nothing was changed, because a colleague has just edited this field. Please try again.")
 	}
 
@@ -125,16 +125,16 @@ func (p *Pages) ChangeField(w http.ResponseWriter, r *http.Request, who *session
 		change.Remove = true
 		message = "Field removed. Its past values stay in statistics and exports."
 	case "move":
-		change.Position = parseNumberField(r.PostFormValue("position"))
+		change.Position = form.ParseNumberField(r.PostFormValue("position"))
 		message = "Field moved."
 	default:
 		typed = parseFieldForm(r, &change)
 	}
 
-	if _, err := p.formManager(r, who).ChangeField(r.Context(), change); err != nil {
+	if _, err := p.FormManager(r, who).ChangeField(r.Context(), change); err != nil {
 		return p.showFields(w, r, who, d, typed, err)
 	}
-	return p.doneWithWarnings(w, r, page, message, oneLineListWarning("option", nil, form.Lines(typed.Added)))
+	return p.DoneWithWarnings(w, r, page, message, form.OneLineListWarning("option", nil, form.Lines(typed.Added)))
 }
 
 // activeFieldFingerprint returns a field's fingerprint, or "" if it has been removed.
@@ -158,7 +158,7 @@ func parseFieldForm(r *http.Request, change *adminops.FieldChange) fieldForm {
 	}
 
 	var options []string
-	for _, pair := range fieldPairs(r, "was", "option") {
+	for _, pair := range form.FieldPairs(r, "was", "option") {
 		option := form.Line(pair.Value)
 		typed.Options = append(typed.Options, desk.FormerChoice{Was: pair.Name, Now: option})
 		options = append(options, option)

@@ -50,7 +50,7 @@ type departmentData struct {
 
 	StoredRetention uint64   // days; the page asks before shortening it
 	storedTags      []string // the list that Tags is based on
-	warnings        []string // see doneWithWarnings
+	warnings        []string // see DoneWithWarnings
 }
 
 // Department loads the department named in the request path.
@@ -67,9 +67,9 @@ func (p *Pages) DepartmentPage(
 		Tags:           strings.Join(dept.Tags, "\n"),
 		storedTags:     dept.Tags,
 		Days:           openingDays(dept.Hours),
-		Retention:      formatNonZero(dept.Retention),
-		Deadline:       formatNonZero(dept.Deadline),
-		ResponseTarget: formatNonZero(dept.ResponseTargetHours),
+		Retention:      form.FormatNonZero(dept.Retention),
+		Deadline:       form.FormatNonZero(dept.Deadline),
+		ResponseTarget: form.FormatNonZero(dept.ResponseTargetHours),
 		CloseDays:      formatCloseAfter(dept),
 		OutageEnd:      adminops.OutageEnd(dept),
 		NoticeForm:     staffNoticeForm{End: adminops.StaffNoticeEnd(dept)},
@@ -81,7 +81,7 @@ func (p *Pages) showDepartment(
 	w http.ResponseWriter, r *http.Request, who *session.Identity, data departmentData, formErr error,
 ) error {
 	dept := data.Department
-	data.MayChange = managesDepartment(who, dept.ID)
+	data.MayChange = who.Manages(dept.ID)
 	data.MaxNoticeLen = desk.MaxNotice
 	page := session.Page{Title: dept.Name, Section: "/departments", Data: &data, Err: formErr}
 	page.Scripts = []string{"department.js"}
@@ -91,7 +91,7 @@ func (p *Pages) showDepartment(
 			return session.PageNotFound()
 		}
 
-		data.ZoneLabel = zoneLabel(p.Zone(rd, dept.ID))
+		data.ZoneLabel = wording.ZoneLabel(p.Zone(rd, dept.ID))
 		for _, x := range rd.UnclosedTickets() {
 			if x.Department == dept.ID {
 				data.Unclosed = wording.UnclosedTickets(x)
@@ -112,7 +112,7 @@ func (p *Pages) showDepartment(
 			_, data.SpecialError = rota.ParseSpecial(data.Special)
 		}
 
-		data.AnsweredBy = departmentChoices(rd.DepartmentNames(), dept.AnsweredBy...)
+		data.AnsweredBy = form.DepartmentChoices(rd.DepartmentNames(), dept.AnsweredBy...)
 		data.AnsweredBy = slices.DeleteFunc(data.AnsweredBy, func(c form.Choice) bool { return c.Value == data.ID })
 		for _, c := range data.AnsweredBy {
 			selected := slices.Contains(dept.Fallbacks, "#"+c.Value)
@@ -147,7 +147,7 @@ func (p *Pages) SetDepartment(
 		Department: dept,
 		Tags:       form.Text(r.PostFormValue("tags")),
 		Special:    form.Text(r.PostFormValue("special")),
-		Retention:  formatNonZero(dept.Retention),
+		Retention:  form.FormatNonZero(dept.Retention),
 		Deadline:   strings.TrimSpace(r.PostFormValue("deadline")),
 		CloseDays:  formatCloseAfter(dept),
 	}
@@ -157,8 +157,8 @@ func (p *Pages) SetDepartment(
 	}
 
 	data.warnings = append(data.warnings, wording.SeparatedTags(dept.RelistedTags()),
-		oneLineListWarning("tag", stored.Tags, dept.Tags), oneLineListWarning("location", stored.Locations, dept.Locations))
-	return p.doneWithWarnings(w, r, "/departments/"+dept.ID, dept.Name+" was saved.", data.warnings...)
+		form.OneLineListWarning("tag", stored.Tags, dept.Tags), form.OneLineListWarning("location", stored.Locations, dept.Locations))
+	return p.DoneWithWarnings(w, r, "/departments/"+dept.ID, dept.Name+" was saved.", data.warnings...)
 }
 
 // changeDepartment applies the form to a department.
@@ -190,16 +190,16 @@ func (p *Pages) changeDepartment(r *http.Request, who *session.Identity, data *d
 
 	// A conflict takes precedence over validation errors: the form is shown again with the current
 	// fingerprint, so this is the only chance to report it.
-	if conflicts && !p.isResubmitted(r, who) {
+	if conflicts && !p.IsResubmitted(r, who) {
 		return form.Stale("this department")
 	}
 	if formErr != nil {
 		return formErr
 	}
 
-	dept.Retention = parseNumberField(data.Retention)
+	dept.Retention = form.ParseNumberField(data.Retention)
 	dept.Deadline = desk.Seconds(data.Deadline)
-	_, err = p.formManager(r, who).SetDepartment(r.Context(), *dept, &data.Special)
+	_, err = p.FormManager(r, who).SetDepartment(r.Context(), *dept, &data.Special)
 	return err
 }
 
@@ -220,7 +220,7 @@ func formatCloseAfter(dept *desk.Department) string {
 	if dept.NeverClose {
 		return "0"
 	}
-	return formatNonZero(dept.CloseAfter)
+	return form.FormatNonZero(dept.CloseAfter)
 }
 
 // parseCloseAfter reads after how many days answered tickets are closed. On an upgraded desk the field
@@ -259,9 +259,4 @@ func (p *Pages) parseAdminFields(r *http.Request, who *session.Identity, data *d
 		dept.Fallbacks = append(dept.Fallbacks, account)
 	}
 	return nil
-}
-
-// managesDepartment reports whether the user is an admin or a lead of the department.
-func managesDepartment(who *session.Identity, department string) bool {
-	return who.Admin() || (who.Lead() && who.Serves(department))
 }

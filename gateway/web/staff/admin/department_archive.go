@@ -11,18 +11,18 @@ import (
 
 // ArchiveDepartment handles POST /departments/{id}/archive.
 func (p *Pages) ArchiveDepartment(w http.ResponseWriter, r *http.Request, who *session.Identity, d *desk.Department) error {
-	message, err := p.formManager(r, who).ArchiveDepartment(r.Context(), d.ID)
-	return p.finish(w, r, "/departments", message, err)
+	message, err := p.FormManager(r, who).ArchiveDepartment(r.Context(), d.ID)
+	return p.Finish(w, r, "/departments", message, err)
 }
 
 // UnarchiveDepartment handles POST /departments/{id}/unarchive.
 func (p *Pages) UnarchiveDepartment(w http.ResponseWriter, r *http.Request, who *session.Identity, d *desk.Department) error {
-	message, err := p.formManager(r, who).UnarchiveDepartment(r.Context(), d.ID)
-	return p.finish(w, r, "/departments", message, err)
+	message, err := p.FormManager(r, who).UnarchiveDepartment(r.Context(), d.ID)
+	return p.Finish(w, r, "/departments", message, err)
 }
 
 // DeleteDepartment handles POST /departments/{id}/delete.
 func (p *Pages) DeleteDepartment(w http.ResponseWriter, r *http.Request, who *session.Identity, d *desk.Department) error {
-	message, err := p.formManager(r, who).DeleteDepartment(r.Context(), d.ID)
-	return p.finish(w, r, "/departments", message, err)
+	message, err := p.FormManager(r, who).DeleteDepartment(r.Context(), d.ID)
+	return p.Finish(w, r, "/departments", message, err)
 }

@@ -7,6 +7,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
+	"refdesk/gateway/web/staff/form"
 )
 
 // holidayWeeks is the length of the calendar on the Holidays tab.
@@ -48,7 +49,7 @@ func (c holidayCell) Label() string {
 // Times formats the day's opening hours.
 func (c holidayCell) Times() (out []string) {
 	for _, h := range c.Hours {
-		text := formatHours(h.From, h.To)
+		text := form.FormatTimeRange(h.From, h.To)
 		if h.To > 24*60 { // "9:30–5:00" would read as daytime
 			text += " next day"
 		}

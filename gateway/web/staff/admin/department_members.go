@@ -41,19 +41,19 @@ type memberRow struct {
 
 // MembersPage handles GET /departments/{id}/members.
 func (p *Pages) MembersPage(w http.ResponseWriter, r *http.Request, who *session.Identity, d *desk.Department) error {
-	if !managesDepartment(who, d.ID) {
+	if !who.Manages(d.ID) {
 		return &desk.Error{Code: desk.NotAllowed}
 	}
 	return p.showMembers(w, r, who, d, nil)
 }
 
 func (p *Pages) showMembers(w http.ResponseWriter, r *http.Request, who *session.Identity, d *desk.Department, formErr error) error {
-	mailStatus, err := p.mailStatus(r.Context())
+	mailStatus, err := p.CheckMail(r.Context())
 	if err != nil {
 		return err
 	}
 
-	manager := p.Manager(who.Actor)
+	manager := p.AdminManager(who.Actor)
 	data := membersData{
 		Department:  d,
 		Colleague:   form.Field(r, "name"),
@@ -155,7 +155,7 @@ func (p *Pages) saveMembers(w http.ResponseWriter, r *http.Request, who *session
 		return p.showMembers(w, r, who, d, err)
 	}
 
-	manager := p.Manager(who.Actor)
+	manager := p.AdminManager(who.Actor)
 	message := "Email notifications saved."
 	ticked := r.PostForm["email"]
 	var warnings []string
@@ -193,7 +193,7 @@ func (p *Pages) saveMembers(w http.ResponseWriter, r *http.Request, who *session
 	if account == "" && len(warnings) > 0 {
 		return p.NotDone(w, r, page, strings.Join(warnings, " ")+" Any other changes were saved.")
 	}
-	return p.doneWithWarnings(w, r, page, message, warnings...)
+	return p.DoneWithWarnings(w, r, page, message, warnings...)
 }
 
 // setSubscription changes whether an account is emailed about d. If that is refused, problem says why.

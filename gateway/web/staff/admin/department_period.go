@@ -53,8 +53,8 @@ func (p *Pages) PeriodPage(w http.ResponseWriter, r *http.Request, who *session.
 
 	data := periodData{Department: d, Name: period.Name, Days: openingDays(period.Hours)}
 	if period.Number != 0 {
-		data.First = isoDate(period.First)
-		data.Last = isoDate(period.Last)
+		data.First = rota.FormatISODate(period.First)
+		data.Last = rota.FormatISODate(period.Last)
 	}
 	return p.showPeriod(w, r, who, period, data, nil)
 }
@@ -63,7 +63,7 @@ func (p *Pages) showPeriod(
 	w http.ResponseWriter, r *http.Request, who *session.Identity, stored desk.Period, data periodData, formErr error,
 ) error {
 	data.Number = stored.Number
-	data.MayChange = managesDepartment(who, data.Department.ID)
+	data.MayChange = who.Manages(data.Department.ID)
 	if stored.Number != 0 {
 		data.Seen = form.Fingerprint(stored)
 	}
@@ -80,7 +80,7 @@ func (p *Pages) showPeriod(
 
 // SetPeriod handles POST /departments/{id}/period?number=N, which adds, changes or removes a period.
 func (p *Pages) SetPeriod(w http.ResponseWriter, r *http.Request, who *session.Identity, d *desk.Department) error {
-	if !managesDepartment(who, d.ID) {
+	if !who.Manages(d.ID) {
 		return &desk.Error{Code: desk.NotAllowed}
 	}
 
@@ -100,12 +100,12 @@ func (p *Pages) SetPeriod(w http.ResponseWriter, r *http.Request, who *session.I
 	switch {
 	case !found:
 		err = form.Conflict("This period was removed in the meantime. Save again to add it back.", "").Err()
-	case p.isStaleForm(r, who, form.Fingerprint(stored)):
+	case p.IsStaleForm(r, who, form.Fingerprint(stored)):
 		err = form.Stale("this period")
 	case stored.Number == 0 && !takesPeriods(d):
 		err = form.Invalid("This department has no opening hours. Save those first.", "").Err()
 	case err == nil:
-		err = p.formManager(r, who).SetPeriod(r.Context(), *d, period)
+		err = p.FormManager(r, who).SetPeriod(r.Context(), *d, period)
 	}
 	if err != nil {
 		return p.showPeriod(w, r, who, stored, data, err)
@@ -115,8 +115,8 @@ func (p *Pages) SetPeriod(w http.ResponseWriter, r *http.Request, who *session.I
 		week.warnings = append(week.warnings, "It has already ended: check the year.")
 	}
 
-	calendar := "/departments/" + d.ID + "?day=" + isoDate(first) + "#section-holidays" // department.ts scrolls to the day
-	return p.doneWithWarnings(w, r, calendar, period.Name+" was saved for "+periodDates(period)+".", week.warnings...)
+	calendar := "/departments/" + d.ID + "?day=" + rota.FormatISODate(first) + "#section-holidays" // department.ts scrolls to the day
+	return p.DoneWithWarnings(w, r, calendar, period.Name+" was saved for "+periodDates(period)+".", week.warnings...)
 }
 
 // removePeriod removes stored, which has no number if it is gone already.
@@ -124,12 +124,12 @@ func (p *Pages) removePeriod(w http.ResponseWriter, r *http.Request, who *sessio
 	if stored.Number == 0 {
 		return p.Done(w, r, holidaysURL(d), "The period was removed.")
 	}
-	if p.isStaleForm(r, who, form.Fingerprint(stored)) {
+	if p.IsStaleForm(r, who, form.Fingerprint(stored)) {
 		return p.NotDone(w, r, holidaysURL(d), "Nothing was removed: the period has changed since you opened it.")
 	}
 
-	err := p.formManager(r, who).RemovePeriod(r.Context(), *d, stored.Number)
-	return p.finish(w, r, holidaysURL(d), stored.Name+" was removed.", err)
+	err := p.FormManager(r, who).RemovePeriod(r.Context(), *d, stored.Number)
+	return p.Finish(w, r, holidaysURL(d), stored.Name+" was removed.", err)
 }
 
 // parsePeriodDay reads the date input called field, which is "first" or "last".

@@ -39,8 +39,8 @@ func (p *Pages) showDepartments(
 	return p.Show(w, r, who, "departments", page, func(rd desk.Reader) error {
 		all := rd.DepartmentNames()
 		names := session.DepartmentNames(all)
-		if defaultDepartment(all) == nil {
-			data.Default = departmentChoices(all)
+		if form.DefaultDepartment(all) == nil {
+			data.Default = form.DepartmentChoices(all)
 		}
 		if data.Zone == "" && len(all) > 0 {
 			data.Zone = p.Zone(rd, "").String()
@@ -68,37 +68,16 @@ func (p *Pages) showDepartments(
 func (p *Pages) AddDepartment(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	data := departmentsData{ID: form.Field(r, "id"), Name: form.Field(r, "name"), Zone: form.Field(r, "zone")}
 	dept := desk.Department{ID: data.ID, Name: data.Name, TimeZone: data.Zone, TagOptional: true} // it has no tags yet
-	d, err := p.formManager(r, who).AddDepartment(r.Context(), dept)
+	d, err := p.FormManager(r, who).AddDepartment(r.Context(), dept)
 	if err != nil {
 		return p.showDepartments(w, r, who, data, err)
 	}
 	return p.Done(w, r, "/departments/"+d.ID+"#section-hours", d.Name+" was created. It is closed until it has opening hours.")
 }
 
-// defaultOrFirstDepartment returns the ID of the department that new chats go to, or "" if there is
-// none.
-func defaultOrFirstDepartment(all []desk.DepartmentView) (id string) {
-	for i, d := range all {
-		if d.Default || i == 0 {
-			id = d.ID
-		}
-	}
-	return id
-}
-
-// defaultDepartment returns the default department, or nil.
-func defaultDepartment(all []desk.DepartmentView) *desk.DepartmentView {
-	for i := range all {
-		if all[i].Default {
-			return &all[i]
-		}
-	}
-	return nil
-}
-
 // SetDefaultDepartment handles POST /default-department.
 func (p *Pages) SetDefaultDepartment(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	m := p.formManager(r, who)
+	m := p.FormManager(r, who)
 	d, err := m.Department(r.Context(), form.Field(r, "id"))
 	if err != nil {
 		describe := func(*desk.Error) form.ValidationError { return form.Invalid("Please choose a department.", "id") }
@@ -107,7 +86,7 @@ func (p *Pages) SetDefaultDepartment(w http.ResponseWriter, r *http.Request, who
 
 	d.Default = true
 	_, err = m.SetDepartment(r.Context(), *d, nil)
-	return p.finish(w, r, "/departments", d.Name+" is the default department.", err)
+	return p.Finish(w, r, "/departments", d.Name+" is the default department.", err)
 }
 
 // JoinDefault handles POST /default-department/people, which adds all staff without a department to
@@ -118,16 +97,16 @@ func (p *Pages) JoinDefault(w http.ResponseWriter, r *http.Request, who *session
 		return err
 	}
 
-	to := defaultDepartment(all)
+	to := form.DefaultDepartment(all)
 	if to == nil {
 		return p.NotDone(w, r, "/departments", "Please choose the default department first.")
 	}
 
-	m := p.formManager(r, who)
+	m := p.FormManager(r, who)
 	added, err := m.PlaceStaff(r.Context(), to.ID)
-	message := wording.Count(added, "person") + either(added == 1, " was", " were") + " added to " + to.Name + "."
+	message := wording.Count(added, "person") + wording.Either(added == 1, " was", " were") + " added to " + to.Name + "."
 	if m.GroupRoles && m.GroupDepartments {
 		message += " For staff who use campus sign-in, their groups will overwrite this."
 	}
-	return p.finish(w, r, "/people", message, err)
+	return p.Finish(w, r, "/people", message, err)
 }

@@ -91,7 +91,7 @@ func (p *Pages) setDetails(w http.ResponseWriter, r *http.Request, who *session.
 
 	settings, err := adminops.ParseSettings(changes)
 	switch {
-	case len(changes) > 0 && p.isStaleForm(r, who, data.Seen):
+	case len(changes) > 0 && p.IsStaleForm(r, who, data.Seen):
 		err = form.Stale("these details")
 	case slices.Contains(settings, desk.Setting{Name: desk.NameSetting}):
 		err = form.Invalid("Enter the library’s name.", desk.NameSetting).Err()
@@ -102,7 +102,7 @@ func (p *Pages) setDetails(w http.ResponseWriter, r *http.Request, who *session.
 		return p.showDetails(w, r, who, data, err)
 	}
 
-	if err := p.formManager(r, who).SetSettings(r.Context(), changes); err != nil {
+	if err := p.FormManager(r, who).SetSettings(r.Context(), changes); err != nil {
 		return p.showDetails(w, r, who, data, err)
 	}
 	return p.Done(w, r, detailsPath, "The library’s details were saved.")

@@ -72,7 +72,7 @@ func TestLibraryDetailsAcceptInternationalHostNames(t *testing.T) {
 
 	refused := l.As("nora").Save("/libraries/north", "privacy_url", "our statement")
 	refused.AssertContains(t, http.StatusUnprocessableEntity, "Enter a URL, such as")
-	assertBodyLacks(t, refused, "or off")
+	stafftest.AssertBodyLacks(t, refused, "or off")
 }
 
 func TestShorterTranscriptPeriodIsConfirmed(t *testing.T) {

@@ -40,7 +40,7 @@ type xmppSetupData struct {
 	Chats   bool // the user's role may answer chats
 	Clients []xmppClient
 	Address string
-	Library externalXMPPAccount
+	Library session.ExternalXMPPAccount
 
 	LocalOnly bool // see Connect
 }
@@ -50,7 +50,7 @@ func (p *Pages) readXMPPSetup(rd desk.Reader, who *session.Identity) xmppSetupDa
 		Chats:   who.Role >= desk.RoleTrainee,
 		Clients: xmppClients(),
 		Address: p.xmppSettings(who.Account).Address(),
-		Library: p.externalXMPPAccount(rd, who.Account),
+		Library: p.ReadExternalXMPPAccount(rd, p.deps.Connect, who.Account),
 
 		LocalOnly: p.deps.Connect.LocalOnly,
 	}
@@ -137,7 +137,7 @@ func (p *Pages) browsers(rd desk.Reader, who *session.Identity) (out []browserRo
 func (p *Pages) AddDevice(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	c := xmppClientByID(r.PostFormValue("client"))
 	name := cmp.Or(form.Field(r, "name"), c.Name)
-	device, err := p.formManager(r, who).AddDevice(r.Context(), who.Account, adminops.Device{Name: name})
+	device, err := p.FormManager(r, who).AddDevice(r.Context(), who.Account, adminops.Device{Name: name})
 	if err != nil {
 		return p.showDevices(w, r, who, devicesData{Form: "device", Device: name, Client: c.ID}, err)
 	}
@@ -155,8 +155,8 @@ func (p *Pages) AddDevice(w http.ResponseWriter, r *http.Request, who *session.I
 // RevokeDevice handles POST /devices/revoke.
 func (p *Pages) RevokeDevice(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	name := r.PostFormValue("name")
-	err := p.formManager(r, who).RevokeDevice(r.Context(), who.Account, name)
-	return p.finishDelete(w, r, "/devices", "“"+name+"” is signed out, and its password no longer works.", err)
+	err := p.FormManager(r, who).RevokeDevice(r.Context(), who.Account, name)
+	return p.FinishDelete(w, r, "/devices", "“"+name+"” is signed out, and its password no longer works.", err)
 }
 
 // ChangePassword handles POST /password.
@@ -206,7 +206,7 @@ func (p *Pages) revokeAllDevices(r *http.Request, who *session.Identity) error {
 	}
 
 	for _, d := range devices {
-		err := p.Manager(who.Actor).RevokeDevice(r.Context(), who.Account, d.Name)
+		err := p.AdminManager(who.Actor).RevokeDevice(r.Context(), who.Account, d.Name)
 		if err != nil && session.Refusal(err, desk.NotFound) == nil {
 			return err
 		}

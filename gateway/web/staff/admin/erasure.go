@@ -109,7 +109,7 @@ func (p *Pages) parseEraseRequest(r *http.Request, who *session.Identity) (e era
 		return e, form.Invalid("Enter the chat or ticket number using digits only.", "number").Err()
 	}
 
-	m := p.formManager(r, who)
+	m := p.FormManager(r, who)
 	e.What = adminops.Erasure{Chat: n, Person: desk.Person{Email: e.Form.Email, Name: e.Form.Name, Card: e.Form.Card}}
 	e.ErasurePreview, e.Kept, err = m.ReviewErasure(r.Context(), e.What, p.deps.Cluster.LogHolds)
 	if session.Refusal(err, desk.NotFound) != nil {
@@ -191,7 +191,7 @@ func (p *Pages) Erase(w http.ResponseWriter, r *http.Request, who *session.Ident
 		return p.showConfirmErase(w, r, who, e, err)
 	}
 
-	id, err := p.formManager(r, who).Erase(r.Context(), e.What)
+	id, err := p.FormManager(r, who).Erase(r.Context(), e.What)
 	if err != nil {
 		return p.showErase(w, r, who, e.Form, err)
 	}

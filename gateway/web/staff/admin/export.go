@@ -22,9 +22,6 @@ func (p *Pages) TicketsFile(w http.ResponseWriter, r *http.Request, who *session
 	return p.sendConversations(w, r, who, export.Tickets)
 }
 
-// exportWriteTimeout is the write deadline for each exported conversation.
-const exportWriteTimeout = time.Minute
-
 func (p *Pages) sendConversations(
 	w http.ResponseWriter, r *http.Request, who *session.Identity, kind export.Kind,
 ) error {
@@ -37,42 +34,35 @@ func (p *Pages) sendConversations(
 	var out export.Writer
 	name := kind.Name + "-" + wanted.From + "-" + wanted.To
 	if path.Ext(r.URL.Path) == ".json" {
-		setDownloadHeaders(w, name+".json", "application/json")
+		session.SetDownloadHeaders(w, name+".json", "application/json")
 		out = export.NewJSON(w)
 	} else {
-		setDownloadHeaders(w, name+".csv", csvType)
+		session.SetDownloadHeaders(w, name+".csv", session.CSVType)
 		out = export.NewCSV(w, filter.Zone)
 	}
 
 	controller := http.NewResponseController(w)
 	err = kind.Each(r.Context(), p.Store, who.Actor, filter, func(c *export.Conversation) error {
-		_ = controller.SetWriteDeadline(time.Now().Add(exportWriteTimeout)) // unsupported by test recorders
+		_ = controller.SetWriteDeadline(time.Now().Add(session.ExportWriteTimeout)) // unsupported by test recorders
 		return out.Write(c)
 	})
 	if err == nil {
 		err = out.End()
 	}
 	if err != nil {
-		p.abortExport(r, who, kind.Name, err)
+		p.AbortExport(r, who, kind.Name, err)
 	}
 
 	return nil
 }
 
-// abortExport logs err and aborts the connection. Once the response has started, that is the only
-// way to tell the browser that the file is incomplete.
-func (p *Pages) abortExport(r *http.Request, who *session.Identity, of string, err error) {
-	p.Log.WarnContext(r.Context(), "an export ended early", "of", of, "staff", who.Account, "err", err)
-	panic(http.ErrAbortHandler)
-}
-
 // LibraryFile handles GET /libraries/{id}/export.zip.
 func (p *Pages) LibraryFile(w http.ResponseWriter, r *http.Request, who *session.Identity, l *desk.Library) error {
 	p.RecordExport(r.Context(), who, "library")
-	setDownloadHeaders(w, l.ID+".zip", "application/zip")
+	session.SetDownloadHeaders(w, l.ID+".zip", "application/zip")
 	_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(time.Hour)) // unsupported by test recorders
 	if _, err := (export.Exporter{Store: p.Store, Files: p.deps.Files}).WriteLibrary(r.Context(), who.Actor, l.ID, w); err != nil {
-		p.abortExport(r, who, "library", err)
+		p.AbortExport(r, who, "library", err)
 	}
 	return nil
 }
@@ -92,12 +82,12 @@ func (p *Pages) QuestionsFile(w http.ResponseWriter, r *http.Request, who *sessi
 	}
 
 	p.RecordExport(r.Context(), who, what)
-	setDownloadHeaders(w, "questions-"+query.From+"-"+query.To+".csv", csvType)
+	session.SetDownloadHeaders(w, "questions-"+query.From+"-"+query.To+".csv", session.CSVType)
 	_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(time.Hour)) // unsupported by test recorders
 
 	include := func(department string) bool { return filter.Department == "" || department == filter.Department }
 	if err := (export.Exporter{Store: p.Store}).WriteQuestions(r.Context(), who.Actor, filter, include, withText, w); err != nil {
-		p.abortExport(r, who, "questions", err)
+		p.AbortExport(r, who, "questions", err)
 	}
 	return nil
 }

@@ -62,7 +62,7 @@ func (p *Pages) ChangeFAQs(w http.ResponseWriter, r *http.Request, who *session.
 			return p.brokenLinksWarning(rd, result.changed...)
 		})
 	}
-	return p.doneWithWarnings(w, r, back, message, brokenLinks)
+	return p.DoneWithWarnings(w, r, back, message, brokenLinks)
 }
 
 // readNewTopic returns the text of the New topic field, or the spelling that the topic already has.
@@ -75,7 +75,7 @@ func (p *Pages) readNewTopic(r *http.Request, who *session.Identity) (string, er
 
 // changeFAQ applies a bulk action to one FAQ. The actions are idempotent, so they need no key.
 func (p *Pages) changeFAQ(r *http.Request, who *session.Identity, stored *desk.FAQ, action, value string, nextReview desk.Time) error {
-	ops := faqops.Ops{Commit: p.Manager(who.Actor).Do}
+	ops := faqops.Ops{Commit: p.AdminManager(who.Actor).Do}
 	switch action {
 	case "reviewed":
 		return ops.SetReview(r.Context(), stored.Slug, stored.Owner, nextReview)

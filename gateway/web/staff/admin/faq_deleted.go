@@ -9,6 +9,7 @@ import (
 	"refdesk/gateway/ops/faqops"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
+	"refdesk/gateway/wording"
 )
 
 const deletedFAQsPath = "/deleted-faqs"
@@ -22,7 +23,7 @@ func (p *Pages) DeleteFAQ(w http.ResponseWriter, r *http.Request, who *session.I
 		err = p.faqOps(r, who).Delete(r.Context(), old.Slug)
 	}
 	if err != nil {
-		return p.finishDelete(w, r, "/faqs", deleted, err)
+		return p.FinishDelete(w, r, "/faqs", deleted, err)
 	}
 
 	message := deleted
@@ -36,7 +37,7 @@ func (p *Pages) DeleteFAQ(w http.ResponseWriter, r *http.Request, who *session.I
 		brokenLinks = p.brokenLinksWarning(rd, old)
 		return nil
 	})
-	return p.doneWithWarnings(w, r, "/faqs", message, brokenLinks)
+	return p.DoneWithWarnings(w, r, "/faqs", message, brokenLinks)
 }
 
 // deletedFAQList is one page of the deleted FAQs.
@@ -58,7 +59,7 @@ func (p *Pages) DeletedFAQsPage(w http.ResponseWriter, r *http.Request, who *ses
 		shown, paging := session.Paginate(r, deletedFAQsPath, "page", rd.DeletedFAQs(), faqsPerPage)
 		data = deletedFAQList{Paging: paging}
 
-		libraryName := libraryNames(rd.Libraries())
+		libraryName := wording.LibraryNames(rd.Libraries())
 		for _, d := range shown {
 			data.Rows = append(data.Rows, deletedFAQRow{d, editorName(rd, d.By), libraryName(d.FAQ.Library)})
 		}
@@ -105,7 +106,7 @@ func deletedFAQID(r *http.Request) uint64 {
 
 // deletedFAQOps needs no idempotency key, because an ID can be restored or purged only once.
 func (p *Pages) deletedFAQOps(who *session.Identity) faqops.Ops {
-	return faqops.Ops{Commit: p.Manager(who.Actor).Do}
+	return faqops.Ops{Commit: p.AdminManager(who.Actor).Do}
 }
 
 // explainDeletedFAQ returns to the list after a refusal.

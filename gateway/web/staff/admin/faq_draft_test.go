@@ -68,7 +68,7 @@ func saveAndWait(s *stafftest.Screen, condition string) {
 
 func assertStoredAnswer(s *stafftest.Screen, want string) {
 	s.T.Helper()
-	if got := readFAQ(s.Live.Library, "ask").Answer; got != want {
+	if got := stafftest.ReadFAQ(s.Live.Library, "ask").Answer; got != want {
 		s.T.Errorf("stored answer = %q, want %q", got, want)
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"refdesk/gateway/format/faqfile"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
+	"refdesk/gateway/wording"
 )
 
 // maxLinkTargets limits the FAQs that the Link dialog offers.
@@ -123,7 +124,7 @@ func (p *Pages) FindLinkTargets(w http.ResponseWriter, r *http.Request, who *ses
 		})
 		found.More = len(matches) > maxLinkTargets
 
-		libraryName := libraryNames(rd.Libraries())
+		libraryName := wording.LibraryNames(rd.Libraries())
 		for _, q := range matches[:min(len(matches), maxLinkTargets)] {
 			target := linkTarget{Question: q.Question, Library: libraryName(q.Library), URL: faqfile.PagePath + q.Slug}
 			found.FAQs = append(found.FAQs, target)

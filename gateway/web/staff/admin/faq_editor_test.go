@@ -213,7 +213,7 @@ func TestBrowserFAQIsNotPublishedByAccident(t *testing.T) {
 	assertSaved := func(want desk.FAQState) {
 		t.Helper()
 		s.WaitFor(`$(".flash") && document.readyState === "complete"`)
-		if got := readFAQ(l.Library, "safe").State; got != want {
+		if got := stafftest.ReadFAQ(l.Library, "safe").State; got != want {
 			t.Fatalf("state = %s, want %s", got, want)
 		}
 		s.Run(`$(".flash").remove()`)

@@ -59,7 +59,7 @@ func (p *Pages) downloadFAQs(
 	}
 
 	p.RecordExport(r.Context(), who, name)
-	setDownloadHeaders(w, name, "text/csv; charset=utf-8")
+	session.SetDownloadHeaders(w, name, "text/csv; charset=utf-8")
 	_, _ = out.WriteTo(w) // fails only if the client has gone
 	return nil
 }

@@ -10,6 +10,7 @@ import (
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/internal/worddiff"
 	"refdesk/gateway/web/staff/session"
+	"refdesk/gateway/wording"
 )
 
 // faqHistory is the data of the "faq-history" template.
@@ -40,7 +41,7 @@ func readFAQHistory(rd desk.Reader, q *desk.FAQ) faqHistory {
 			Widens:       v.State == desk.FAQStaffOnly && q.State != desk.FAQStaffOnly,
 		}
 		if v.Library != q.Library {
-			version.LibraryName = cmp.Or(libraryNames(rd.Libraries())(v.Library), "All libraries")
+			version.LibraryName = cmp.Or(wording.LibraryNames(rd.Libraries())(v.Library), "All libraries")
 		}
 		history.Versions = append(history.Versions, version)
 	}

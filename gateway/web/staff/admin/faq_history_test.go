@@ -28,15 +28,6 @@ func saveTestFAQ(l *stafftest.Library, q desk.FAQ) {
 	l.DoAsAdmin(&desk.SetFAQ{FAQ: q})
 }
 
-func assertBodyLacks(t *testing.T, page stafftest.Page, texts ...string) {
-	t.Helper()
-	for _, text := range texts {
-		if strings.Contains(page.Body, text) {
-			t.Errorf("got %q in %s, want it left out", text, page.Text())
-		}
-	}
-}
-
 func TestSavingAnFAQWarnsOfADeletedPicture(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	const id = "picture-of-the-entrance"
@@ -50,8 +41,8 @@ func TestSavingAnFAQWarnsOfADeletedPicture(t *testing.T) {
 		return lena.SaveAndFollow("/faqs/where", "question", "where?", "answer", answer, "state", "published")
 	}
 
-	assertBodyLacks(t, save(answer), warning)
-	assertBodyLacks(t, save("Upstairs."), warning)
+	stafftest.AssertBodyLacks(t, save(answer), warning)
+	stafftest.AssertBodyLacks(t, save("Upstairs."), warning)
 	lena.Post("/faqs/where/delete-history")
 	save(answer).AssertContains(t, http.StatusOK, "The FAQ is published.", warning)
 }
@@ -63,7 +54,7 @@ func TestSavingAnFAQThatMovedToAnotherLibraryIsRefused(t *testing.T) {
 
 	page := l.As("nora").PostBlank("/faqs/wifi", "old", "wifi", "updated", "1", "question", "wifi?", "answer", "My text", "library", "north")
 	page.AssertContains(t, http.StatusForbidden)
-	assertBodyLacks(t, page, "My text")
+	stafftest.AssertBodyLacks(t, page, "My text")
 }
 
 func TestFAQHistoryIsOnlyForEditors(t *testing.T) {
@@ -81,19 +72,19 @@ func TestFAQHistoryIsOnlyForEditors(t *testing.T) {
 	if want := "The password is <del>zanzibar</del><ins>&lt;secret&gt;</ins> today."; !strings.Contains(page.Body, want) {
 		t.Errorf("got %s, want %q", page.Body, want)
 	}
-	assertBodyLacks(t, save("The password is <secret> today."), "The old text stays", "History (2)")
+	stafftest.AssertBodyLacks(t, save("The password is <secret> today."), "The old text stays", "History (2)")
 
 	for _, account := range []string{"nils", "sue"} {
-		assertBodyLacks(t, l.As(account).Get("/faqs/wifi"), "zanzibar", "History")
+		stafftest.AssertBodyLacks(t, l.As(account).Get("/faqs/wifi"), "zanzibar", "History")
 	}
 	for _, path := range []string{"/faqs", "/faqs/export/faqs.csv"} {
-		assertBodyLacks(t, nora.Get(path), "zanzibar")
+		stafftest.AssertBodyLacks(t, nora.Get(path), "zanzibar")
 	}
 	l.As("sue").Post("/faqs/wifi/delete-history").AssertContains(t, http.StatusForbidden)
 
 	page = nora.PostAndFollow("/faqs/wifi/delete-history")
 	page.AssertContains(t, http.StatusOK, "The history was deleted.", "No earlier versions.")
-	assertBodyLacks(t, page, "zanzibar")
+	stafftest.AssertBodyLacks(t, page, "zanzibar")
 	l.As("rosa").Get("/audit").AssertContains(t, http.StatusOK, "removed the history for published FAQ")
 }
 
@@ -122,7 +113,7 @@ func TestDeletedFAQs(t *testing.T) {
 	saveTestFAQ(l, desk.FAQ{Slug: "cash", Library: "south", OldURL: "https://old.example/till"})
 	page := nora.PostAndFollow("/deleted-faqs/2/restore")
 	page.AssertContains(t, http.StatusOK, "restored for staff only")
-	assertBodyLacks(t, page, "no redirect", "it is now")
+	stafftest.AssertBodyLacks(t, page, "no redirect", "it is now")
 
 	l.Read(func(rd desk.Reader) error {
 		for slug, want := range map[string]string{"fees": "7", "fees-2": "", "till": "https://old.example/till"} {
@@ -138,7 +129,7 @@ func TestDeletedFAQs(t *testing.T) {
 	l.As("rosa").Get("/audit").AssertContains(t, http.StatusOK, "removed the copy kept for a deleted FAQ")
 
 	saveTestFAQ(l, desk.FAQ{Slug: "kiln", Answer: "To be written.", Library: "north", State: desk.FAQDraft})
-	assertBodyLacks(t, nora.PostAndFollow("/faqs/kiln/delete"), "you can restore it")
+	stafftest.AssertBodyLacks(t, nora.PostAndFollow("/faqs/kiln/delete"), "you can restore it")
 }
 
 func TestBrowserRestoreFAQVersion(t *testing.T) {

@@ -8,6 +8,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/web/staff/form"
+	"refdesk/gateway/wording"
 )
 
 // readLibraries loads the FAQ's library and the libraries that the user may assign it to. A desk
@@ -21,7 +22,7 @@ func (data *faqData) readLibraries(rd desk.Reader) {
 		return
 	}
 
-	data.Whose = cmp.Or(libraryNames(all)(data.Form.Library), "all libraries")
+	data.Whose = cmp.Or(wording.LibraryNames(all)(data.Form.Library), "all libraries")
 	choices := []form.Choice{{Name: "All libraries"}}
 	for _, l := range all {
 		choices = append(choices, form.Choice{Value: l.ID, Name: l.Name})
@@ -36,20 +37,5 @@ func (data *faqData) readLibraries(rd desk.Reader) {
 		if rd.WritesFAQs(c.Value) {
 			data.Libraries = append(data.Libraries, c)
 		}
-	}
-}
-
-// libraryNames returns a lookup from library ID to name. Deleted libraries are shown by ID.
-func libraryNames(all []*desk.Library) func(id string) string {
-	names := map[string]string{}
-	for _, l := range all {
-		names[l.ID] = l.Name
-	}
-
-	return func(id string) string {
-		if name := names[id]; name != "" || id == "" {
-			return name
-		}
-		return id + " (removed)"
 	}
 }

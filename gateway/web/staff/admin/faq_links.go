@@ -38,7 +38,7 @@ func (p *Pages) BrokenFAQLinksPage(w http.ResponseWriter, r *http.Request, who *
 	page := session.Page{Title: "Broken FAQ links", Section: "/faqs", Data: &data}
 	return p.Show(w, r, who, "faq_links", page, func(rd desk.Reader) error {
 		checker := p.linkChecker(rd)
-		libraryName := libraryNames(rd.Libraries())
+		libraryName := wording.LibraryNames(rd.Libraries())
 
 		var rows []brokenLinkRow
 		for _, q := range listedFAQs(rd, who) {

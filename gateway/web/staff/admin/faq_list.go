@@ -241,7 +241,7 @@ func (p *Pages) readFAQList(rd desk.Reader, r *http.Request, who *session.Identi
 // describeFAQs fills in the cells of rows.
 func (p *Pages) describeFAQs(rd desk.Reader, who *session.Identity, rows []faqRow) {
 	now := p.Config.Now().In(rota.StaffZone(rd, who.Account))
-	libraryName := libraryNames(rd.Libraries())
+	libraryName := wording.LibraryNames(rd.Libraries())
 	for i := range rows {
 		row := &rows[i]
 		row.OwnerName = ownerName(rd, row.Owner)
@@ -334,7 +334,7 @@ func (list *faqList) addMenus(rd desk.Reader, all []*desk.FAQ) {
 	add("owner", "No owner", func(account string) string { return ownerName(rd, account) })
 	add("language", "Not set", locale.NameOf)
 	if rd.HasLibraries() {
-		add("library", "Shared", libraryNames(rd.Libraries()))
+		add("library", "Shared", wording.LibraryNames(rd.Libraries()))
 	}
 
 	list.Sort = list.Filter.menu("sort",

@@ -38,16 +38,6 @@ func submitFAQ(v *stafftest.Visitor, path string, pairs ...string) stafftest.Pag
 	return v.Send(r)
 }
 
-func readFAQ(l *stafftest.Library, slug string) *desk.FAQ {
-	l.T.Helper()
-	var q *desk.FAQ
-	l.Read(func(rd desk.Reader) (err error) {
-		q, err = rd.FAQ(slug)
-		return err
-	})
-	return q
-}
-
 func TestFAQs(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	v := l.As("lena")
@@ -82,7 +72,7 @@ func TestFAQs(t *testing.T) {
 		DraftReason: "unpublished",
 	}
 
-	if d := cmp.Diff(want, readFAQ(l, want.Slug)); d != "" {
+	if d := cmp.Diff(want, stafftest.ReadFAQ(l, want.Slug)); d != "" {
 		t.Errorf("saved FAQ mismatch (-want +got):\n%s", d)
 	}
 
@@ -100,7 +90,7 @@ func TestFAQs(t *testing.T) {
 	}
 
 	long := strings.Repeat("ä", 15<<10) // 30 KiB: a form that encodes each byte as three would not get through
-	if p := submitFAQ(v, "/faqs/new", "question", "Long?", "answer", long, "state", "published"); p.Status != http.StatusSeeOther || readFAQ(l, "long").Answer != long {
+	if p := submitFAQ(v, "/faqs/new", "question", "Long?", "answer", long, "state", "published"); p.Status != http.StatusSeeOther || stafftest.ReadFAQ(l, "long").Answer != long {
 		t.Errorf("saving a long answer: got %d %s, want 303 and the whole answer stored", p.Status, p.Text())
 	}
 
@@ -148,12 +138,12 @@ func TestFAQEditConflict(t *testing.T) {
 	l.Do("rosa", &desk.SetFAQ{FAQ: first})
 	p := v.Save("/faqs/borrow", "updated", updated, "question", "How long?", "answer", "Six weeks.", "state", "published")
 	p.AssertContains(t, http.StatusConflict, "rosa has changed this FAQ in the meantime", "Six weeks.")
-	if readFAQ(l, "borrow").Answer != "Five weeks." {
+	if stafftest.ReadFAQ(l, "borrow").Answer != "Five weeks." {
 		t.Error("a conflicting edit overwrote the answer")
 	}
 
 	p = v.Save("/faqs/borrow", "updated", p.Value("updated"), "question", "How long?", "answer", "Six weeks.", "state", "published")
-	if p.Status != http.StatusSeeOther || readFAQ(l, "borrow").Answer != "Six weeks." {
+	if p.Status != http.StatusSeeOther || stafftest.ReadFAQ(l, "borrow").Answer != "Six weeks." {
 		t.Errorf("resubmitting after the conflict: status = %d, want 303 and the new answer stored", p.Status)
 	}
 }

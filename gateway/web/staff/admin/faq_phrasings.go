@@ -216,5 +216,5 @@ func (p *Pages) finishPhrasingChange(w http.ResponseWriter, r *http.Request, err
 // RestorePhrasing handles POST /faqs/wordings/restore, which undoes AddPhrasing or DismissPhrasing.
 func (p *Pages) RestorePhrasing(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	err := p.faqOps(r, who).RestoreSuggestion(r.Context(), parsePhrasingSource(r))
-	return p.finishDelete(w, r, faqsPath(r), "Undone: the question is on the list again.", err)
+	return p.FinishDelete(w, r, faqsPath(r), "Undone: the question is on the list again.", err)
 }

@@ -188,7 +188,7 @@ func (p *Pages) ProposeFAQ(w http.ResponseWriter, r *http.Request, who *session.
 	}
 	if r.PostFormValue("discard") != "" {
 		err := p.faqOps(r, who).DiscardProposal(r.Context(), number)
-		return p.finishDelete(w, r, draftsPath, "The proposal was discarded.", err)
+		return p.FinishDelete(w, r, draftsPath, "The proposal was discarded.", err)
 	}
 
 	err = p.faqOps(r, who).Propose(r.Context(), number, form.Field(r, "question"), form.Text(r.PostFormValue("answer")))

@@ -2,11 +2,15 @@
 
 package admin_test
 
-import "testing"
+import (
+	"testing"
+
+	"refdesk/gateway/web/staff/internal/stafftest"
+)
 
 func TestStaffHostRedirectsToHelpCentre(t *testing.T) {
 	const want = "https://chat.desk.example/faq?q=maps"
-	if got := onSite(t).As("ana").Get("/faq?q=maps").Location(); got != want {
+	if got := stafftest.NewLibraryWithChatURL(t).As("ana").Get("/faq?q=maps").Location(); got != want {
 		t.Errorf("Location = %q, want %q", got, want)
 	}
 }

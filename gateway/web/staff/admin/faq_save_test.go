@@ -26,7 +26,7 @@ func TestSavingFAQKeepsAnswer(t *testing.T) {
 	posted := strings.ReplaceAll(answer[1:], "\n", "\r\n") // a textarea drops its first newline
 	lena := l.As("lena")
 	submitFAQ(lena, "/faqs/a", lena.Fill(lena.Get("/faqs/a"), "/faqs/a", "question", "B?", "answer", posted, "state", "published")...)
-	if got := readFAQ(l, "a"); got.Question != "B?" || got.Answer != answer {
+	if got := stafftest.ReadFAQ(l, "a"); got.Question != "B?" || got.Answer != answer {
 		t.Errorf("got %q and %q, want B? and %q", got.Question, got.Answer, answer)
 	}
 }
@@ -111,7 +111,7 @@ func TestBulkRemovesOneTopic(t *testing.T) {
 	l.As("lena").PostAndFollow("/faqs/bulk/change", "do", "remove-topic:Fees: late", "faq", "a", "faq", "b").
 		AssertContains(t, http.StatusOK, "Updated 1 FAQ. Skipped 1: FAQs without that topic", "Remove Loans")
 	for slug, want := range map[string][]string{"a": {"Loans"}, "b": {"Loans"}, "c": {"Fees: late"}} {
-		if got := readFAQ(l, slug).Topics; !slices.Equal(got, want) {
+		if got := stafftest.ReadFAQ(l, slug).Topics; !slices.Equal(got, want) {
 			t.Errorf("topics of %s = %q, want %q", slug, got, want)
 		}
 	}

@@ -89,7 +89,7 @@ func TestAlternativePhrasings(t *testing.T) {
 	here := []string{"back", "/faqs/renew", "slug", "renew"}
 	v.PostAndFollow("/faqs/wordings/add", append(here, "query", "keep it longer", "text", " keep a book  longer ")...).
 		AssertContains(t, http.StatusOK, "Added to “How do I renew?”: keep a book longer", "Undo")
-	if also := readFAQ(l, "renew").Also; len(also) != 1 || also[0] != "keep a book longer" {
+	if also := stafftest.ReadFAQ(l, "renew").Also; len(also) != 1 || also[0] != "keep a book longer" {
 		t.Errorf("alternative phrasings = %q, want only the added one", also)
 	}
 	if p := v.Get("/faq-suggestions"); strings.Contains(p.Text(), "Unanswered search ·") {

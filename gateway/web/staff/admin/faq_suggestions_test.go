@@ -47,23 +47,23 @@ func TestReviewSuggestions(t *testing.T) {
 
 	v.Get("/faqs").AssertContains(t, http.StatusOK, "Suggestions 3", "1 suggestion")
 
-	before := readFAQ(l, "borrow").Also
+	before := stafftest.ReadFAQ(l, "borrow").Also
 	at := fmt.Sprintf("%s?at=%d.renew", path, answered)
 	add := []string{"slug", "renew", "number", stafftest.Decimal(answered), "faq", "borrow", "text", "my edit"}
 	v.Post(at, add...).AssertContains(t, http.StatusUnprocessableEntity, "Choose which phrasing to replace", "my edit")
 	v.PostAndFollow(at, append(add, "replace-borrow", "limit 3")...).AssertContains(t, http.StatusOK, "Added", "my edit", "1 of 2")
-	if got := readFAQ(l, "borrow").Also; got[3] != "my edit" || len(readFAQ(l, "renew").Also) > 0 {
+	if got := stafftest.ReadFAQ(l, "borrow").Also; got[3] != "my edit" || len(stafftest.ReadFAQ(l, "renew").Also) > 0 {
 		t.Errorf("got phrasings %q, want the fourth replaced and none added to the proposed FAQ", got)
 	}
 	v.PostAndFollow(at, add...).AssertContains(t, http.StatusOK, "no longer listed")
 	v.PostAndFollow(path+"/undo", add...).AssertContains(t, http.StatusOK, "1 of 3")
-	if got := readFAQ(l, "borrow").Also; !slices.Equal(got, before) {
+	if got := stafftest.ReadFAQ(l, "borrow").Also; !slices.Equal(got, before) {
 		t.Errorf("after undoing: got phrasings %q, want %q", got, before)
 	}
 
 	v.Post(path, "number", stafftest.Decimal(mined), "text", " ").AssertContains(t, http.StatusUnprocessableEntity, "Please enter a phrasing")
 	v.PostAndFollow(path, "number", stafftest.Decimal(mined), "text", "Renew?").AssertContains(t, http.StatusOK, "Started the draft")
-	if got := readFAQ(l, "renew-2"); got.State != desk.FAQDraft || got.Question != "Renew?" {
+	if got := stafftest.ReadFAQ(l, "renew-2"); got.State != desk.FAQDraft || got.Question != "Renew?" {
 		t.Errorf("got %+v, want a draft of the question", got)
 	}
 	v.PostAndFollow(path+"/undo", "number", stafftest.Decimal(mined)).AssertContains(t, http.StatusOK, "2 of 3")
@@ -129,7 +129,7 @@ func TestBrowserSuggestionsByKeyboard(t *testing.T) {
 	s.WaitFor(`document.activeElement.name === "replace-borrow"`)
 	s.Press("l\r")
 	waitForPosition("1 of 1")
-	if got := readFAQ(v.Library, "borrow").Also[0]; got != "Is there a maximum?" {
+	if got := stafftest.ReadFAQ(v.Library, "borrow").Also[0]; got != "Is there a maximum?" {
 		t.Errorf("got %q as the first phrasing, want the mined question", got)
 	}
 
@@ -164,7 +164,7 @@ func TestBrowserDraftFromSuggestionNeedsConfirmation(t *testing.T) {
 	s.Run(`window.confirm = () => false`)
 	s.Click("#review [value=draft]")
 	s.WaitFor(`$("#position")?.textContent === "Nothing to review"`)
-	if got := readFAQ(v.Library, "lockers").State; got != desk.FAQDraft {
+	if got := stafftest.ReadFAQ(v.Library, "lockers").State; got != desk.FAQDraft {
 		t.Errorf("got state %q, want a draft", got)
 	}
 }

@@ -58,7 +58,7 @@ func TestBrokenFAQLinks(t *testing.T) {
 		} else {
 			page.AssertContains(t, http.StatusOK, "start?", "Here "+link+" "+want)
 		}
-		assertBodyLacks(t, page, "Zanzibar", "from-a-draft")
+		stafftest.AssertBodyLacks(t, page, "Zanzibar", "from-a-draft")
 	}
 }
 
@@ -83,7 +83,7 @@ func TestWithdrawingNamesFAQsWhoseLinksBroke(t *testing.T) {
 	}
 
 	saveTestFAQ(l, desk.FAQ{Slug: "fees", OldID: "7", State: desk.FAQDraft})
-	assertBodyLacks(t, lena.PostAndFollow("/faqs/fees/delete"), "This broke links")
+	stafftest.AssertBodyLacks(t, lena.PostAndFollow("/faqs/fees/delete"), "This broke links")
 }
 
 func assertTopics(t *testing.T, l *stafftest.Library, want map[string]string) {
@@ -111,8 +111,8 @@ func TestRenameTopic(t *testing.T) {
 	const path = "/faqs/bulk/rename-topic"
 	nora := l.As("nora")
 	nora.Get("/faqs?topic=wifi&q=n7").AssertContains(t, http.StatusOK, "Rename topic", "Changes 52 FAQs", "URL changes")
-	assertBodyLacks(t, nora.Get("/faqs?topic=wifi&library=-"), "Rename topic")
-	assertBodyLacks(t, l.As("nils").Get("/faqs?topic=wifi"), "Rename topic")
+	stafftest.AssertBodyLacks(t, nora.Get("/faqs?topic=wifi&library=-"), "Rename topic")
+	stafftest.AssertBodyLacks(t, l.As("nils").Get("/faqs?topic=wifi"), "Rename topic")
 
 	nora.PostAndFollow(path, "topic", "wifi", "name", " ").AssertContains(t, http.StatusOK, "Nothing was changed")
 	nora.PostAndFollow(path, "topic", "gone", "name", "x").AssertContains(t, http.StatusOK, "Nothing was changed")

@@ -73,7 +73,7 @@ func (p *Pages) RenameTopic(w http.ResponseWriter, r *http.Request, who *session
 	}
 
 	name = cmp.Or(existing, name)
-	ops := faqops.Ops{Commit: p.Manager(who.Actor).Do}
+	ops := faqops.Ops{Commit: p.AdminManager(who.Actor).Do}
 	result, err := p.changeEachFAQ(r, who, slugsOf(scope.Editable), func(stored *desk.FAQ) error {
 		return ops.RenameTopic(r.Context(), stored, scope.Name, name)
 	})

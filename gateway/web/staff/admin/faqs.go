@@ -349,8 +349,8 @@ func (p *Pages) putFAQ(w http.ResponseWriter, r *http.Request, who *session.Iden
 		storedTopics = old.Topics
 	}
 	kept, brokenLinks := p.faqSaveNotes(r, who, old)
-	topicList := oneLineListWarning("topic", storedTopics, *patch.Topics)
-	return p.doneWithWarnings(w, r, "/faqs/"+f.Slug, text+kept, p.missingPictureWarning(r, who, f.Answer), topicList, brokenLinks)
+	topicList := form.OneLineListWarning("topic", storedTopics, *patch.Topics)
+	return p.DoneWithWarnings(w, r, "/faqs/"+f.Slug, text+kept, p.missingPictureWarning(r, who, f.Answer), topicList, brokenLinks)
 }
 
 // faqOps returns the FAQ operations of the user, with the form's idempotency key.

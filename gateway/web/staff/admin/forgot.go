@@ -11,7 +11,6 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/auth"
-	"refdesk/gateway/auth/signon"
 	"refdesk/gateway/ops/adminops"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/staff/form"
@@ -50,7 +49,7 @@ type forgotData struct {
 
 // ForgotPage handles GET /forgot.
 func (p *Pages) ForgotPage(w http.ResponseWriter, r *http.Request, _ *session.Identity) error {
-	mailStatus, err := p.mailStatus(r.Context())
+	mailStatus, err := p.CheckMail(r.Context())
 	if err != nil {
 		return err
 	}
@@ -77,7 +76,7 @@ func (p *Pages) ForgotPage(w http.ResponseWriter, r *http.Request, _ *session.Id
 		Asked:          q.Has("asked"),
 		Wait:           q.Has("wait"),
 		Holds:          wording.DurationInWords(ttl),
-		ExternalSignIn: len(p.issuers()) > 0,
+		ExternalSignIn: len(p.Issuers()) > 0,
 	}})
 }
 
@@ -114,7 +113,7 @@ func (p *Pages) MailLinks(ctx context.Context) {
 func (p *Pages) mailLink(ctx context.Context, req linkRequest) error {
 	// If email cannot be sent, a new link would only invalidate one that an admin passed on by
 	// hand.
-	if mailStatus, err := p.mailStatus(ctx); err != nil || mailStatus.None {
+	if mailStatus, err := p.CheckMail(ctx); err != nil || mailStatus.None {
 		return cmp.Or(err, errNothingToSend)
 	}
 	if req.bypassThrottle {
@@ -126,7 +125,7 @@ func (p *Pages) mailLink(ctx context.Context, req linkRequest) error {
 		return cmp.Or(err, errNothingToSend)
 	}
 
-	_, err = p.Manager(p.Node()).Invite(ctx, req.name, kind, true)
+	_, err = p.AdminManager(p.Node()).Invite(ctx, req.name, kind, true)
 	return err
 }
 
@@ -169,9 +168,6 @@ func (p *Pages) linkKindFor(ctx context.Context, account string) (kind desk.OneT
 func (p *Pages) usesSSO(rd desk.Reader, account string) bool {
 	known := rd.IdentitiesOf(account)
 	return slices.ContainsFunc(known, func(i *desk.Identity) bool {
-		return !i.Missing && slices.Contains(p.issuers(), i.Issuer)
+		return !i.Missing && slices.Contains(p.Issuers(), i.Issuer)
 	})
 }
-
-// issuers returns the configured OIDC and LDAP issuers.
-func (p *Pages) issuers() []string { return signon.Issuers(p.Provider(), p.Directory()) }

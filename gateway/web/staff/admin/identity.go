@@ -24,7 +24,7 @@ type linkedIdentityRow struct {
 func (p *Pages) readIdentities(rd desk.Reader, member *desk.Staff, data *personData) {
 	known := rd.IdentitiesOf(member.Account)
 	data.Returns = member.Disabled && slices.ContainsFunc(known, func(i *desk.Identity) bool { return i.Missing })
-	for _, i := range p.Manager(p.Node()).LinkedIdentities(rd, member.Account) {
+	for _, i := range p.AdminManager(p.Node()).LinkedIdentities(rd, member.Account) {
 		row := linkedIdentityRow{Identity: i, Kind: "former campus account", Directory: i.Issuer == p.Directory()}
 		if provider := p.Provider(); provider != nil && i.Issuer == provider.Issuer() {
 			row.Kind = provider.Name()
@@ -70,7 +70,7 @@ func (p *Pages) SeparateIdentity(
 		return p.NotDone(w, r, page, "These accounts were already unlinked.")
 	}
 
-	outcome, err := p.formManager(r, who).Unlink(r.Context(), x)
+	outcome, err := p.FormManager(r, who).Unlink(r.Context(), x)
 	if err != nil {
 		return p.NothingChanged(w, r, page, err)
 	}
@@ -95,7 +95,7 @@ func (p *Pages) usernameConflicts(rd desk.Reader, account string) (rows []userna
 	slices.SortStableFunc(all, func(a, b *desk.UsernameConflict) int { return cmp.Compare(b.Joined, a.Joined) })
 	name := rd.StaffNames()
 	for _, n := range all {
-		if n.AppliesTo(p.issuers()) {
+		if n.AppliesTo(p.Issuers()) {
 			rows = append(rows, usernameConflictRow{n, name(n.Account), desk.IsDirectory(n.Issuer), n.Joined != 0})
 		}
 	}
@@ -115,7 +115,7 @@ func (p *Pages) readUnresolvedConflicts(rd desk.Reader, data *peopleData) {
 func (p *Pages) ResolveUsernameConflict(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	account := r.PathValue("account")
 	same := r.PostFormValue("same") != ""
-	outcome, err := p.formManager(r, who).ResolveUsernameConflict(r.Context(), account, r.PostFormValue("id"), same)
+	outcome, err := p.FormManager(r, who).ResolveUsernameConflict(r.Context(), account, r.PostFormValue("id"), same)
 	switch {
 	case err != nil:
 		return p.NothingChanged(w, r, "/people", err)

@@ -33,8 +33,8 @@ type importData struct {
 	Remarks  []sheet.Warning // up to maxShownRemarks from the plan
 	Folded   []sheet.Warning // the remaining remarks, collapsed
 	Mapped   []sheet.Column  // recognised columns, with the labels of their fields
-	Columns  []columnChoice
-	Mapping  *mappingForm
+	Columns  []form.ColumnChoice
+	Mapping  *form.Mapping
 	Review   *importReview              // nil unless the file is staged
 	Shared   bool                       // import saved replies as shared
 	Question *conversationImportOptions // only for chats, tickets and recorded questions
@@ -123,16 +123,16 @@ func (p *Pages) withStagedPlan(
 func (p *Pages) planImport(
 	r *http.Request, who *session.Identity, k ImportKind, f *importer.File,
 ) (*importer.Plan, error) {
-	release, err := acquire(r, p.importSem)
+	release, err := session.Acquire(r, p.importSem)
 	if err != nil {
 		return nil, err
 	}
 	defer release()
-	f.Owner = savedReplyOwner(r, who)
+	f.Owner = session.SavedReplyOwner(r, who)
 	f.CopyPictures = r.PostFormValue("copy_pictures") != ""
 
 	plan, err := p.importDesk(who).Plan(r.Context(), k.kind, f)
-	if choices, added := withPresetEncoding(f.Columns, err); added {
+	if choices, added := form.WithPresetEncoding(f.Columns, err); added {
 		if _, err := f.Body.(*importer.Body).Seek(0, io.SeekStart); err != nil {
 			return nil, err
 		}
@@ -141,7 +141,7 @@ func (p *Pages) planImport(
 	}
 
 	if plan != nil {
-		offerEncodings(&plan.Report, err)
+		form.OfferEncodings(&plan.Report, err)
 	}
 	return plan, err
 }
@@ -179,7 +179,7 @@ func (p *Pages) showPlan(
 	}
 
 	if !plan.Applied {
-		data.Mapping = newMappingForm(&plan.Report, k.columns, f.Columns)
+		data.Mapping = form.NewMapping(&plan.Report, k.columns, f.Columns)
 		data.Columns = data.Mapping.Columns
 		if data.Kept != "" {
 			data.Review = newImportReview(r, data)
@@ -232,7 +232,7 @@ func (p *Pages) showImport(
 // ReadImport handles POST /import/KIND, which parses an upload and shows a preview. do=import skips
 // the preview where that is allowed.
 func (p *Pages) ReadImport(w http.ResponseWriter, r *http.Request, who *session.Identity, k ImportKind) error {
-	if savedReplyOwner(r, who) == "" && !who.Lead() { // check before parsing the file
+	if session.SavedReplyOwner(r, who) == "" && !who.Lead() { // check before parsing the file
 		return &desk.Error{Code: desk.NotAllowed}
 	}
 
@@ -248,7 +248,7 @@ func (p *Pages) ReadImport(w http.ResponseWriter, r *http.Request, who *session.
 		Name:    header.Filename,
 		By:      who.Account,
 		At:      p.Now(),
-		Columns: readMapping(r),
+		Columns: form.ReadMapping(r),
 	}}
 
 	if k.kind == desk.ImportedChats {
@@ -260,7 +260,7 @@ func (p *Pages) ReadImport(w http.ResponseWriter, r *http.Request, who *session.
 	if err != nil && !errors.As(err, &fileErr) {
 		return err
 	}
-	settled := err == nil && len(plan.OpenDoubts()) == 0 && requireEncoding(r, &plan.Report) == nil
+	settled := err == nil && len(plan.OpenDoubts()) == 0 && form.RequireEncoding(r, &plan.Report) == nil
 	if settled && r.PostFormValue("do") == "import" && p.maySkipPreview(r, who, k) {
 		return p.applyImport(w, r, who, k, f, plan)
 	}
@@ -333,7 +333,7 @@ func (p *Pages) ChangeImport(w http.ResponseWriter, r *http.Request, who *sessio
 		return p.UndoImport(w, r, who, k)
 	}
 
-	i.Columns = readMapping(r)
+	i.Columns = form.ReadMapping(r)
 	if len(i.Columns) > desk.MaxImportMappings {
 		message := fmt.Sprintf("An import can have %d column and value choices. Please split the file.", desk.MaxImportMappings)
 		return p.NotDone(w, r, previewPath(r, k, i.ID), message)
@@ -353,16 +353,6 @@ func (p *Pages) ChangeImport(w http.ResponseWriter, r *http.Request, who *sessio
 	})
 }
 
-// fieldPairs zips two repeated form fields into name-value pairs.
-func fieldPairs(r *http.Request, name, value string) (out []desk.FieldValue) {
-	names := r.PostForm[name]
-	values := r.PostForm[value]
-	for n := range min(len(names), len(values)) {
-		out = append(out, desk.FieldValue{Name: form.Line(names[n]), Value: values[n]})
-	}
-	return out
-}
-
 // applyImport runs an import and shows the result.
 func (p *Pages) applyImport(
 	w http.ResponseWriter,
@@ -372,7 +362,7 @@ func (p *Pages) applyImport(
 	f *importer.File,
 	plan *importer.Plan,
 ) error {
-	if formErr := requireAnswers(&plan.Report); formErr != nil {
+	if formErr := form.RequireAnswers(&plan.Report); formErr != nil {
 		return p.showPlan(w, r, who, k, f, plan, formErr)
 	}
 	if k.kind == desk.ImportedChats {

@@ -52,7 +52,7 @@ func newConversationImportOptions(
 	}
 
 	if questions := plan.Questions; questions != nil && !plan.Applied {
-		q.Targets = departmentChoices(questions.Targets, questions.Department)
+		q.Targets = form.DepartmentChoices(questions.Targets, questions.Department)
 		return q
 	}
 
@@ -64,7 +64,7 @@ func newConversationImportOptions(
 	q.Terms = c.Terms
 	q.Kinds = form.Choices(string(c.Kind), string(desk.ImportedChats), "Chats", string(desk.ImportedTickets), "Tickets")
 	for _, d := range c.Departments {
-		q.Departments = append(q.Departments, departmentMapping{d.Name, len(d.Ended), departmentChoices(c.Targets, d.ID)})
+		q.Departments = append(q.Departments, departmentMapping{d.Name, len(d.Ended), form.DepartmentChoices(c.Targets, d.ID)})
 	}
 	return q
 }
@@ -77,7 +77,7 @@ func applyImportOptions(r *http.Request, i *desk.Import) {
 	}
 	i.DayFirst = r.PostFormValue("dates") == "day"
 	i.MonthFirst = r.PostFormValue("dates") == "month"
-	i.Departments = fieldPairs(r, "from", "department")
+	i.Departments = form.FieldPairs(r, "from", "department")
 }
 
 // beginImport starts importing chats or tickets in the background.
@@ -96,7 +96,7 @@ func (p *Pages) beginImport(
 
 // extendRetention applies the form's retention periods to their departments. It never shortens one.
 func (p *Pages) extendRetention(r *http.Request, who *session.Identity) error {
-	for _, f := range fieldPairs(r, "term", "days") {
+	for _, f := range form.FieldPairs(r, "term", "days") {
 		retentionDays, err := strconv.ParseUint(form.Line(f.Value), 10, 32)
 		if err != nil || retentionDays == 0 || retentionDays > desk.MaxRetentionDays {
 			return form.Invalid(fmt.Sprintf("Please enter a number of days, up to %d.", desk.MaxRetentionDays), "").Err()
@@ -111,7 +111,7 @@ func (p *Pages) extendRetention(r *http.Request, who *session.Identity) error {
 		}
 
 		d.Retention = retentionDays
-		if _, err := p.Manager(who.Actor).SetDepartment(r.Context(), *d, nil); err != nil {
+		if _, err := p.AdminManager(who.Actor).SetDepartment(r.Context(), *d, nil); err != nil {
 			return err
 		}
 	}

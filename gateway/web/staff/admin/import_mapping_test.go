@@ -25,7 +25,7 @@ func TestImportValueMapping(t *testing.T) {
 	lena.Get(at+"?tab=warnings").AssertContains(t, http.StatusOK, "«Web» in the column «Site» is not mapped")
 
 	lena.Post(at, "do", "import", intranet, "staff-only").AssertContains(t, http.StatusOK, "1 draft, 0 public FAQs, 1 staff-only FAQ")
-	if got := readFAQ(l, "kites"); got.State != desk.FAQDraft || got.Owner != "" {
+	if got := stafftest.ReadFAQ(l, "kites"); got.State != desk.FAQDraft || got.Owner != "" {
 		t.Errorf("got %+v, want a draft without an owner", got)
 	}
 }

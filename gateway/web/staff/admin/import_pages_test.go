@@ -132,7 +132,7 @@ func TestImportedFAQs(t *testing.T) {
 	lena := l.As("lena")
 	lena.Get("/faqs").AssertContains(t, http.StatusOK, "Import")
 	lena.Upload("/import/faqs", "", "faqs.csv", "Title,Body,Views\nMay I bring my dog?,On a lead.,\"1,234\"\n", "do", "import").AssertContains(t, http.StatusOK, "1 new")
-	if dog := readFAQ(l, "may-i-bring-my-dog"); dog.Views != 1234 {
+	if dog := stafftest.ReadFAQ(l, "may-i-bring-my-dog"); dog.Views != 1234 {
 		t.Errorf("imported view count = %d, want 1234", dog.Views)
 	}
 

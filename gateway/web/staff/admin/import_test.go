@@ -5,10 +5,8 @@
 package admin
 
 import (
-	"slices"
 	"testing"
 
-	"refdesk/gateway/format/rotafile"
 	"refdesk/gateway/ops/importer"
 )
 
@@ -27,14 +25,6 @@ func TestColumnNames(t *testing.T) {
 
 		if len(offered) != len(names) {
 			t.Errorf("%s: %d fields are offered, want %d", k.Path, len(offered), len(names))
-		}
-	}
-}
-
-func TestRotaFields(t *testing.T) {
-	for field := range rotafile.Headings() {
-		if !slices.Contains(rotaFields, field) {
-			t.Errorf("%q is not offered", field)
 		}
 	}
 }

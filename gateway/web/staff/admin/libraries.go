@@ -60,7 +60,7 @@ func (p *Pages) showLibraries(
 ) error {
 	if who.Admin() {
 		var err error
-		data.Unowned, err = p.formManager(r, who).Unowned(r.Context())
+		data.Unowned, err = p.FormManager(r, who).Unowned(r.Context())
 		if err != nil {
 			return err
 		}
@@ -87,7 +87,7 @@ func (p *Pages) showLibraries(
 		}
 
 		free := slices.DeleteFunc(departments, func(d desk.DepartmentView) bool { return taken[d.ID] })
-		data.Free = departmentChoices(free, r.PostForm["departments"]...)
+		data.Free = form.DepartmentChoices(free, r.PostForm["departments"]...)
 		return nil
 	})
 }
@@ -104,22 +104,22 @@ func activeLibraryChoices(all []*desk.Library, chosen string) (out []form.Choice
 
 // Adopt handles POST /libraries/unowned/adopt, which assigns all unowned records to a library.
 func (p *Pages) Adopt(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	message, err := p.formManager(r, who).Adopt(r.Context(), form.Field(r, "whose"))
-	return p.finish(w, r, "/libraries", message, err)
+	message, err := p.FormManager(r, who).Adopt(r.Context(), form.Field(r, "whose"))
+	return p.Finish(w, r, "/libraries", message, err)
 }
 
 // AddLibrary handles POST /libraries. The optional field "whose" names the library that adopts
 // unowned records, where "+" means the new one.
 func (p *Pages) AddLibrary(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	l, err := p.formManager(r, who).AddLibrary(r.Context(), form.Field(r, "name"), r.PostForm["departments"])
+	l, err := p.FormManager(r, who).AddLibrary(r.Context(), form.Field(r, "name"), r.PostForm["departments"])
 	if err != nil {
 		return p.showLibraries(w, r, who, librariesData{Name: form.Field(r, "name")}, err)
 	}
 
 	message := "Its patrons see " + l.Name + " from now on. Next, write the library profile."
 	if adopter := strings.Replace(r.PostFormValue("whose"), "+", l.ID, 1); adopter != "" {
-		adopted, err := p.formManager(r, who).Adopt(r.Context(), adopter)
-		return p.finish(w, r, "/libraries/"+l.ID, adopted+" "+message, err)
+		adopted, err := p.FormManager(r, who).Adopt(r.Context(), adopter)
+		return p.Finish(w, r, "/libraries/"+l.ID, adopted+" "+message, err)
 	}
 	return p.Done(w, r, "/libraries/"+l.ID, message)
 }
@@ -129,7 +129,7 @@ func (p *Pages) LibraryPage(w http.ResponseWriter, r *http.Request, who *session
 	return p.showLibrary(w, r, who, libraryData{
 		Library: *l,
 		Seen:    form.Fingerprint(l),
-		Ring:    formatNonZero(l.RingFallback),
+		Ring:    form.FormatNonZero(l.RingFallback),
 	}, nil)
 }
 
@@ -152,12 +152,12 @@ func (p *Pages) showLibrary(
 	page := session.Page{Title: data.Name, Section: "/libraries", Data: &data, Err: formErr}
 	return p.Show(w, r, who, "library", page, func(rd desk.Reader) error {
 		data.Confirmed = p.MomentIn(rota.LibraryZone(rd, &data.Library), data.ProfileConfirmed)
-		data.Departments = departmentChoices(rd.DepartmentNames(), data.Library.Departments...)
-		own := session.Colleagues{People: colleaguesOf(rd, &data.Library)}
+		data.Departments = form.DepartmentChoices(rd.DepartmentNames(), data.Library.Departments...)
+		own := session.Colleagues{People: session.ColleaguesOf(rd, &data.Library)}
 		eligible := func(m *desk.Staff) bool {
 			return !m.Disabled && (m.Role >= desk.RoleOperator || slices.Contains(data.Contacts, m.Account))
 		}
-		data.People = contactChoices(own.Only(eligible), data.Contacts)
+		data.People = session.ContactChoices(own.Only(eligible), data.Contacts)
 		return nil
 	})
 }
@@ -183,14 +183,14 @@ func (p *Pages) SetLibrary(w http.ResponseWriter, r *http.Request, who *session.
 	if r.PostFormValue("own") != "" {
 		l.Color = ""
 	}
-	if p.isStaleForm(r, who, data.Seen) {
+	if p.IsStaleForm(r, who, data.Seen) {
 		return p.showLibrary(w, r, who, data, form.Stale("this library"))
 	}
 	if unpaired := p.deps.FAQSearch.Unpaired(l.Synonyms); len(unpaired) > 0 {
-		return p.showLibrary(w, r, who, data, form.Invalid(invalidSynonymsText(l.Synonyms, unpaired), "synonyms").Err())
+		return p.showLibrary(w, r, who, data, form.Invalid(form.InvalidSynonymsText(l.Synonyms, unpaired), "synonyms").Err())
 	}
 
-	if _, err := p.formManager(r, who).SetLibrary(r.Context(), *l); err != nil {
+	if _, err := p.FormManager(r, who).SetLibrary(r.Context(), *l); err != nil {
 		return p.showLibrary(w, r, who, data, err)
 	}
 	return p.Done(w, r, "/libraries/"+url.PathEscape(l.ID), l.Name+" was saved.")
@@ -213,7 +213,7 @@ func (p *Pages) RemovalPage(w http.ResponseWriter, r *http.Request, who *session
 		data.Heirs[0].On = true
 	}
 
-	data.Plan, err = p.formManager(r, who).PlanRemoval(r.Context(), l.ID, data.To)
+	data.Plan, err = p.FormManager(r, who).PlanRemoval(r.Context(), l.ID, data.To)
 	if err != nil {
 		return p.NothingChanged(w, r, "/libraries", err)
 	}
@@ -227,6 +227,6 @@ func (p *Pages) RemovalPage(w http.ResponseWriter, r *http.Request, who *session
 
 // RemoveLibrary handles POST /libraries/{id}/remove.
 func (p *Pages) RemoveLibrary(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	err := p.formManager(r, who).RemoveLibrary(r.Context(), r.PathValue("id"), r.PostFormValue("to"))
-	return p.finish(w, r, "/libraries", "The library was removed. Its departments are still there.", err)
+	err := p.FormManager(r, who).RemoveLibrary(r.Context(), r.PathValue("id"), r.PostFormValue("to"))
+	return p.Finish(w, r, "/libraries", "The library was removed. Its departments are still there.", err)
 }

@@ -11,22 +11,6 @@ import (
 	"refdesk/gateway/web/staff/internal/stafftest"
 )
 
-// askNorth opens a chat with the northern library.
-func askNorth(l *stafftest.Library) uint64 {
-	l.T.Helper()
-	result, err := l.Store.Do(l.T.Context(), desk.Request{Actor: desk.PatronActor("p1"), Command: &desk.OpenChat{
-		ID:         "p1",
-		Department: "north",
-		Question:   "What are the fees?",
-		Node:       "n0",
-	}})
-	if err != nil {
-		l.T.Fatal(err)
-	}
-
-	return result.Chat
-}
-
 // The profile of the patron's library is shown beside the chat.
 func TestFeesAreAnsweredFromTheCard(t *testing.T) {
 	v := stafftest.NewLive(t)
@@ -42,7 +26,7 @@ func TestFeesAreAnsweredFromTheCard(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	v.Do("nils", &desk.ClaimChat{Chat: askNorth(v.Library)})
+	v.Do("nils", &desk.ClaimChat{Chat: stafftest.AskNorth(v.Library)})
 	s := stafftest.NewScreen(t, v)
 	s.SignIn("nils")
 	s.Click("#list-mine .chat-row")
@@ -58,7 +42,7 @@ func TestTheQuestionAppearsOnceTaken(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	chat := askNorth(v.Library)
+	chat := stafftest.AskNorth(v.Library)
 	s := stafftest.NewScreen(t, v)
 	s.SignIn("sam")
 	s.Click("#list-waiting .chat-row")
@@ -110,7 +94,7 @@ func TestChatGrantsAccessToLibraryProfile(t *testing.T) {
 		}
 	}
 
-	chat := askNorth(l)
+	chat := stafftest.AskNorth(l)
 	l.Do("nils", &desk.ClaimChat{Chat: chat})
 	card := "/libraries/north/card?chat=" + stafftest.Decimal(chat)
 	l.As("eve").Get(card).AssertContains(t, http.StatusNotFound)
@@ -132,7 +116,7 @@ func TestLibraryStatistics(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	chat := askNorth(l)
+	chat := stafftest.AskNorth(l)
 	l.Do("nils", &desk.ClaimChat{Chat: chat})
 	l.As("nora").Get("/figures").AssertContains(t, http.StatusOK, "Cooperative coverage", "North Library September 2026 1 1 0 0 0")
 	file := l.As("nora").Get("/figures/libraries.csv")

@@ -39,7 +39,7 @@ func (p *Pages) saveMailAccount(
 	err := data.Form.parse(r, data.New)
 	var a *desk.MailAccount
 	if err == nil {
-		a, err = p.formManager(r, who).SetMailAccount(r.Context(), p.deps.Accounts, data.Form.MailAccount, desk.MailSecrets{
+		a, err = p.FormManager(r, who).SetMailAccount(r.Context(), p.deps.Accounts, data.Form.MailAccount, desk.MailSecrets{
 			Password:      r.PostFormValue("password"),
 			IMAPPassword:  r.PostFormValue("imap_password"),
 			Client:        r.PostFormValue("client_secret"),
@@ -218,8 +218,8 @@ func (p *Pages) ConfirmMailbox(w http.ResponseWriter, r *http.Request, who *sess
 		}
 
 		const message = "Confirmed. Emails received since the account was added become tickets. Test the account next."
-		err = p.formManager(r, who).ConfirmMailbox(r.Context(), id, version)
-		return p.finish(w, r, mailAccountsPath+"/"+id, message, err)
+		err = p.FormManager(r, who).ConfirmMailbox(r.Context(), id, version)
+		return p.Finish(w, r, mailAccountsPath+"/"+id, message, err)
 	}
 
 	view, err := p.deps.Accounts.ViewMailbox(r.Context(), who.Actor, id)
@@ -238,6 +238,6 @@ func (p *Pages) TestMailAccount(w http.ResponseWriter, r *http.Request, who *ses
 
 // RemoveMailAccount handles POST /mail-accounts/{id}/remove.
 func (p *Pages) RemoveMailAccount(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	err := p.formManager(r, who).RemoveMailAccount(r.Context(), r.PathValue("id"))
-	return p.finish(w, r, mailAccountsPath, "The mail account was removed. The mailbox itself is not affected.", err)
+	err := p.FormManager(r, who).RemoveMailAccount(r.Context(), r.PathValue("id"))
+	return p.Finish(w, r, mailAccountsPath, "The mail account was removed. The mailbox itself is not affected.", err)
 }

@@ -317,7 +317,7 @@ func (p *Pages) showMailAccount(
 	}
 
 	return p.Show(w, r, who, "mailaccount", page, func(rd desk.Reader) error {
-		data.Departments = departmentChoices(rd.DepartmentNames(), a.Departments...)
+		data.Departments = form.DepartmentChoices(rd.DepartmentNames(), a.Departments...)
 		if data.New {
 			return nil
 		}

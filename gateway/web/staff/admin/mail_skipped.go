@@ -45,6 +45,6 @@ func (p *Pages) DecideSkippedMail(w http.ResponseWriter, r *http.Request, who *s
 
 	action := desk.SkippedMailAction(r.PostFormValue("decision"))
 	id := r.PathValue("id")
-	err = p.formManager(r, who).DecideSkippedMail(r.Context(), p.deps.Accounts, id, action, desk.Time(revision))
-	return p.finish(w, r, mailAccountsPath, wording.SkippedMailDecided(action), err)
+	err = p.FormManager(r, who).DecideSkippedMail(r.Context(), p.deps.Accounts, id, action, desk.Time(revision))
+	return p.Finish(w, r, mailAccountsPath, wording.SkippedMailDecided(action), err)
 }

@@ -69,7 +69,7 @@ func (p *Pages) showLink(w http.ResponseWriter, r *http.Request, who *session.Id
 // linkedUsernames returns an account's usernames at the configured issuers.
 func (p *Pages) linkedUsernames(rd desk.Reader, owner string) (names []string) {
 	for _, id := range rd.IdentitiesOf(owner) {
-		if slices.Contains(p.issuers(), id.Issuer) {
+		if slices.Contains(p.Issuers(), id.Issuer) {
 			names = append(names, cmp.Or(id.Login, id.Subject))
 		}
 	}

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -33,24 +32,14 @@ type timeSpan struct{ From, To string }
 
 const spansPerDay = 2
 
-var nightTime = regexp.MustCompile(`^[1-6]:\d\d$`)
-
-// padNightTime turns a form's "5:00" into "05:00", which cannot be taken for the afternoon.
-func padNightTime(clock string) string { return nightTime.ReplaceAllString(clock, "0$0") }
-
-// weekdays returns the days in the order of the table, Monday first.
-func weekdays() []time.Weekday {
-	return []time.Weekday{time.Monday, time.Tuesday, time.Wednesday, time.Thursday, time.Friday, time.Saturday, time.Sunday}
-}
-
 // openingDays groups opening hours by weekday for the form.
 func openingDays(open []desk.OpeningSpan) []openingDay {
 	var out []openingDay
-	for _, wd := range weekdays() {
+	for _, wd := range form.Weekdays() {
 		var spans []timeSpan
 		for _, o := range open {
 			if int(o.Weekday) == int(wd) {
-				spans = append(spans, timeSpan{padNightTime(rota.FormatTimeOfDay(o.From)), padNightTime(rota.FormatTimeOfDay(o.To))})
+				spans = append(spans, timeSpan{form.PadNightTime(rota.FormatTimeOfDay(o.From)), form.PadNightTime(rota.FormatTimeOfDay(o.To))})
 			}
 		}
 		out = append(out, newOpeningDay(wd, spans))
@@ -88,7 +77,7 @@ func parseOpeningHours(r *http.Request, data *departmentData) error {
 
 // parseWeek reads the Weekly hours controls. Spans that are among stored get no refusal or warning.
 func parseWeek(r *http.Request, stored []desk.OpeningSpan) (week typedWeek, formErr error) {
-	for _, wd := range weekdays() {
+	for _, wd := range form.Weekdays() {
 		from := r.PostForm[fmt.Sprintf("from%d", wd)]
 		to := r.PostForm[fmt.Sprintf("to%d", wd)]
 		if len(from) > maxSpans && strings.Join(from[maxSpans:], "") != "" {
@@ -128,7 +117,7 @@ func spanProblem(times rota.TimeRange, err error) string {
 	const format = "enter hours such as 9:00 to 17:30 or 9am to 5:30pm, with 24:00 for midnight. Put hours after midnight on the next day."
 
 	night, isNight := errors.AsType[*rota.NightHoursError](err)
-	crossesMidnight := times.To > minutesPerDay
+	crossesMidnight := times.To > form.MinutesPerDay
 	switch {
 	case isNight && crossesMidnight:
 		return format + " For " + night.Typed + " in the daytime, write " + night.Daytime + "."

@@ -88,8 +88,8 @@ func (p *Pages) mailBypassLink(ctx context.Context, owner string) error {
 
 // mailOwner expands the {placeholders} in a letter and sends it to the account's owner.
 func (p *Pages) mailOwner(ctx context.Context, owner string, systemMail desk.SystemMail) error {
-	member, library, err := p.Manager(p.Node()).Addressee(ctx, owner)
-	if err != nil || p.deps.Mailer == nil || member.Email == "" || member.Disabled {
+	member, library, err := p.AdminManager(p.Node()).Addressee(ctx, owner)
+	if err != nil || p.Mailer == nil || member.Email == "" || member.Disabled {
 		return cmp.Or(err, errNothingToSend)
 	}
 
@@ -104,19 +104,19 @@ func (p *Pages) mailOwner(ctx context.Context, owner string, systemMail desk.Sys
 		"{account}", "your help desk account "+owner+" at "+library, "{page}", p.URL()+"/devices",
 		"{link}", p.URL()+session.WaitLinkPath+token, "{life}", wording.DurationInWords(auth.WaitLinkTTL),
 	).Replace(systemMail.Text)
-	return p.deps.Mailer.Notify(ctx, systemMail)
+	return p.Mailer.Notify(ctx, systemMail)
 }
 
 // WarnOfIdle sends a one-time warning that an account will be disabled because its owner has not
 // signed in through OIDC recently.
 func (p *Pages) WarnOfIdle(ctx context.Context, who desk.SoonIdleAccount) error {
-	mailStatus, err := p.mailStatus(ctx)
+	mailStatus, err := p.CheckMail(ctx)
 	provider := p.Provider()
 	if err != nil || mailStatus.None || who.Email == "" || provider == nil {
 		return err
 	}
 
-	_, library, err := p.Manager(p.Node()).Addressee(ctx, who.Account)
+	_, library, err := p.AdminManager(p.Node()).Addressee(ctx, who.Account)
 	if err != nil {
 		return err
 	}
@@ -128,7 +128,7 @@ func (p *Pages) WarnOfIdle(ctx context.Context, who desk.SoonIdleAccount) error 
 
 	day := who.At.Std().In(zone).Format("2 January 2006")
 	dedupKey := sha256.Sum256([]byte("idle " + who.Account + " " + day))
-	return p.deps.Mailer.Notify(ctx, desk.SystemMail{
+	return p.Mailer.Notify(ctx, desk.SystemMail{
 		Name: who.Name, To: who.Email, ID: hex.EncodeToString(dedupKey[:16]), Deadline: who.At,
 		Subject: "Please sign in to the help desk at " + library,
 		Text: "Hello " + who.Name + ",\n\n" +

@@ -46,5 +46,5 @@ func (p *Pages) ClearPatrons(w http.ResponseWriter, r *http.Request, who *sessio
 	ctx, cancel := context.WithTimeout(r.Context(), p.Config.CommitTimeout)
 	defer cancel()
 	err := p.deps.Patrons.Clear(ctx, who.Actor, "")
-	return p.finishDelete(w, r, "/import/patrons", "The patron directory is empty.", err)
+	return p.FinishDelete(w, r, "/import/patrons", "The patron directory is empty.", err)
 }

@@ -54,14 +54,6 @@ func roleChoices(chosen string) []form.Choice {
 	)
 }
 
-// departmentChoices returns departments as form options, with the given IDs selected.
-func departmentChoices(departments []desk.DepartmentView, selected ...string) (out []form.Choice) {
-	for _, d := range departments {
-		out = append(out, form.NewChoice(d.ID, d.Name, slices.Contains(selected, d.ID)))
-	}
-	return out
-}
-
 // PeoplePage handles GET /people.
 func (p *Pages) PeoplePage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	return p.showPeople(w, r, who, adminops.Person{Role: desk.RoleOperator.String()}, nil)
@@ -70,7 +62,7 @@ func (p *Pages) PeoplePage(w http.ResponseWriter, r *http.Request, who *session.
 func (p *Pages) showPeople(
 	w http.ResponseWriter, r *http.Request, who *session.Identity, f adminops.Person, formErr error,
 ) error {
-	mailStatus, err := p.mailStatus(r.Context())
+	mailStatus, err := p.CheckMail(r.Context())
 	if err != nil {
 		return err
 	}
@@ -80,10 +72,10 @@ func (p *Pages) showPeople(
 		Find:           form.Line(r.URL.Query().Get("find")),
 		Roles:          roleChoices(f.Role),
 		Mails:          !mailStatus.None,
-		ExternalSignIn: len(p.issuers()) > 0,
+		ExternalSignIn: len(p.Issuers()) > 0,
 	}
 
-	data.GroupsWarning, err = p.Manager(who.Actor).GroupsWarning(r.Context(), "")
+	data.GroupsWarning, err = p.AdminManager(who.Actor).GroupsWarning(r.Context(), "")
 	if err != nil {
 		return err
 	}
@@ -99,17 +91,17 @@ func (p *Pages) showPeople(
 		}
 
 		if data.ExternalSignIn || rd.CampusOnly() {
-			data.Campus = rd.CampusSignIn(p.issuers())
+			data.Campus = rd.CampusSignIn(p.Issuers())
 		}
 
-		data.Orphaned = rd.OrphanedAccounts(p.issuers())
+		data.Orphaned = rd.OrphanedAccounts(p.Issuers())
 		p.readUnresolvedConflicts(rd, &data)
 		if f.Departments == nil && formErr == nil {
-			f.Departments = []string{defaultOrFirstDepartment(views)}
+			f.Departments = []string{form.DefaultOrFirstDepartment(views)}
 		}
 
-		data.Departments = departmentChoices(views, f.Departments...)
-		if to := defaultDepartment(views); to != nil {
+		data.Departments = form.DepartmentChoices(views, f.Departments...)
+		if to := form.DefaultDepartment(views); to != nil {
 			data.Default = to.Name
 		}
 
@@ -170,7 +162,7 @@ func parsePersonForm(r *http.Request) adminops.Person {
 // AddPerson handles POST /people.
 func (p *Pages) AddPerson(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	f := parsePersonForm(r)
-	member, err := p.formManager(r, who).AddStaff(r.Context(), f)
+	member, err := p.FormManager(r, who).AddStaff(r.Context(), f)
 	switch {
 	case err != nil:
 		return p.showPeople(w, r, who, f, err)

@@ -3,44 +3,12 @@
 package admin
 
 import (
-	"cmp"
 	"net/http"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 )
-
-// externalXMPPAccount is a staff member's account on the library's own XMPP server. It is the zero
-// value if there is no such server.
-type externalXMPPAccount struct {
-	Address string
-	Usual   string // default JID
-	Bot     string // JID of the bot, whose subscription request the user must accept
-	State   desk.PresenceSubscription
-	Match   desk.AddressState  // whether the JID is confirmed as theirs
-	Since   session.FormatTime // when they first wrote, if awaiting confirmation
-	Only    bool               // the built-in XMPP server is disabled
-}
-
-func (p *Pages) externalXMPPAccount(rd desk.Reader, account string) externalXMPPAccount {
-	c := p.deps.Connect
-	if c.Library == "" {
-		return externalXMPPAccount{}
-	}
-
-	x := rd.StaffAddress(account, c.Library)
-	defaultJID := account + "@" + c.Library
-	return externalXMPPAccount{
-		Address: cmp.Or(x.Address, defaultJID),
-		Usual:   defaultJID,
-		Bot:     c.Bot,
-		State:   x.Subscription,
-		Match:   x.State,
-		Since:   p.MomentFor(rd, "", x.Since),
-		Only:    p.xmppSettings(account).Off(),
-	}
-}
 
 // externalXMPPSection is the part of the People page about the library's own XMPP server.
 type externalXMPPSection struct {
@@ -84,12 +52,12 @@ func (p *Pages) externalXMPPSection(rd desk.Reader) (l externalXMPPSection) {
 // SetAddress handles POST /people/{account}/address. It links a JID on the library's XMPP server to
 // the account or, if "refuse" is set, rejects it.
 func (p *Pages) SetAddress(w http.ResponseWriter, r *http.Request, who *session.Identity, member *desk.Staff) error {
-	m := p.formManager(r, who)
+	m := p.FormManager(r, who)
 	page := "/people/" + member.Account
 	typed := form.Field(r, "address")
 	if r.PostFormValue("refuse") != "" {
 		err := m.DisconnectStaff(r.Context(), member)
-		return p.finish(w, r, page, "Chats for "+member.Name+" don’t go to the library’s XMPP server.", err)
+		return p.Finish(w, r, page, "Chats for "+member.Name+" don’t go to the library’s XMPP server.", err)
 	}
 
 	address, err := m.ConnectStaff(r.Context(), member, p.deps.Connect.Library, typed)

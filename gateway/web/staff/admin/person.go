@@ -29,7 +29,7 @@ type personData struct {
 	Mails             bool
 	Link              string // invitation or reset link, shown once
 	Why               string // why the link is shown, instead of only mailed
-	Library           externalXMPPAccount
+	Library           session.ExternalXMPPAccount
 	Typed             string // submitted JID for Library
 	Joined            []linkedIdentityRow
 	UsernameConflicts []usernameConflictRow
@@ -52,12 +52,12 @@ func (p *Pages) showPerson(
 		return err
 	}
 
-	mailStatus, err := p.mailStatus(r.Context())
+	mailStatus, err := p.CheckMail(r.Context())
 	if err != nil {
 		return err
 	}
 
-	data.GroupsWarning, err = p.Manager(who.Actor).GroupsWarning(r.Context(), member.Account)
+	data.GroupsWarning, err = p.AdminManager(who.Actor).GroupsWarning(r.Context(), member.Account)
 	if err != nil {
 		return err
 	}
@@ -73,8 +73,8 @@ func (p *Pages) showPerson(
 	data.Seen = form.Fingerprint(member)
 	page := session.Page{Title: member.Name, Section: "/people", Data: &data, Err: formErr}
 	return p.Show(w, r, who, "person", page, func(rd desk.Reader) error {
-		data.Library = p.externalXMPPAccount(rd, account)
-		data.Departments = departmentChoices(rd.DepartmentNames(), data.Form.Departments...)
+		data.Library = p.ReadExternalXMPPAccount(rd, p.deps.Connect, account)
+		data.Departments = form.DepartmentChoices(rd.DepartmentNames(), data.Form.Departments...)
 		data.Queues = rd.QueueChoices(account)
 		data.State = p.accountState(rd, member)
 		data.Departure = wording.Departure(rd.StaffDeparture(&desk.Staff{Account: account, Disabled: true}))
@@ -94,12 +94,12 @@ func (p *Pages) Person(r *http.Request, who *session.Identity) (*desk.Staff, err
 func (p *Pages) SetPerson(w http.ResponseWriter, r *http.Request, who *session.Identity, member *desk.Staff) error {
 	f := parsePersonForm(r)
 	// Discard the stale input, so that submitting again cannot restore an old role.
-	if p.isStaleForm(r, who, form.Fingerprint(member)) {
+	if p.IsStaleForm(r, who, form.Fingerprint(member)) {
 		formErr := form.Conflict(member.Name+" has been changed since you opened the page. Here is the current version.", "").Err()
 		return p.showPerson(w, r, who, member.Account, personData{}, formErr)
 	}
 
-	changed, effects, err := p.formManager(r, who).ChangeStaff(r.Context(), member.Account, func(x *adminops.Person) { *x = f })
+	changed, effects, err := p.FormManager(r, who).ChangeStaff(r.Context(), member.Account, func(x *adminops.Person) { *x = f })
 	if err != nil {
 		return p.showPerson(w, r, who, member.Account, personData{Form: &f}, err)
 	}
@@ -120,7 +120,7 @@ func (p *Pages) DisablePerson(w http.ResponseWriter, r *http.Request, who *sessi
 }
 
 func (p *Pages) disable(w http.ResponseWriter, r *http.Request, who *session.Identity, page string) error {
-	manager := p.formManager(r, who)
+	manager := p.FormManager(r, who)
 	effects, err := manager.DisableEffects(r.Context(), r.PathValue("account"))
 	if err != nil {
 		return err
@@ -153,7 +153,7 @@ func (p *Pages) sendInvitation(w http.ResponseWriter, r *http.Request, who *sess
 
 	mail := r.PostFormValue("show") == ""
 	page := "/people/" + url.PathEscape(account)
-	invitation, err := p.formManager(r, who).Invite(r.Context(), account, kind, mail)
+	invitation, err := p.FormManager(r, who).Invite(r.Context(), account, kind, mail)
 	why := "Here is the link, since there is no email address to send it to."
 
 	switch {

@@ -13,7 +13,7 @@ import (
 
 // SetQueues handles POST /devices/queues, which chooses the departments that the user is emailed about.
 func (p *Pages) SetQueues(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	err := p.formManager(r, who).SetQueueSubscriptions(r.Context(), who.Account, r.PostForm["department"])
+	err := p.FormManager(r, who).SetQueueSubscriptions(r.Context(), who.Account, r.PostForm["department"])
 	if err != nil {
 		return p.showDevices(w, r, who, devicesData{Form: "queues"}, err)
 	}
@@ -22,7 +22,7 @@ func (p *Pages) SetQueues(w http.ResponseWriter, r *http.Request, who *session.I
 
 // SetPersonQueues handles POST /people/{account}/queues, with which an admin does the same for a colleague.
 func (p *Pages) SetPersonQueues(w http.ResponseWriter, r *http.Request, who *session.Identity, member *desk.Staff) error {
-	err := p.formManager(r, who).SetQueueSubscriptions(r.Context(), member.Account, r.PostForm["department"])
+	err := p.FormManager(r, who).SetQueueSubscriptions(r.Context(), member.Account, r.PostForm["department"])
 	if err != nil {
 		return p.NothingChanged(w, r, "/people/"+member.Account, err)
 	}

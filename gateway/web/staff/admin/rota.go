@@ -25,7 +25,7 @@ import (
 // shifts and the edit form.
 type rotaData struct {
 	form.ValidationError
-	Mapping     *mappingForm // of an uploaded file
+	Mapping     *form.Mapping // of an uploaded file
 	ID, Name    string
 	Zone        string
 	Departments []form.Choice
@@ -41,7 +41,7 @@ type rotaData struct {
 	MayChange   bool
 	Outlook     *rotaPreview // preview of the change, if requested
 	Swap        *swapData    // nil for users outside the department
-	Feed        feedData
+	Feed        session.FeedLink
 
 	openBlock string // ID of the selected calendar block
 }
@@ -60,7 +60,7 @@ const (
 
 // Link returns the URL of a view of the same department and week.
 func (data *rotaData) Link(view rotaView) string {
-	return "/rota/" + data.ID + "?week=" + data.Monday + either(view == weekView, "", "&view="+string(view))
+	return "/rota/" + data.ID + "?week=" + data.Monday + wording.Either(view == weekView, "", "&view="+string(view))
 }
 
 // permittedView returns the requested view if the user can use it, or else the week.
@@ -99,7 +99,7 @@ func (p *Pages) RotaPage(w http.ResponseWriter, r *http.Request, who *session.Id
 		data.View = formView
 	} else if day, err := rota.ParseDate(q.Get("date")); err == nil {
 		data.NewOn = rota.DateOf(day)
-		data.Form = shiftForm{Date: isoDate(day), From: padNightTime(q.Get("from")), To: padNightTime(q.Get("to")), filled: true}
+		data.Form = shiftForm{Date: rota.FormatISODate(day), From: form.PadNightTime(q.Get("from")), To: form.PadNightTime(q.Get("to")), filled: true}
 	}
 	return p.showRota(w, r, who, data, nil)
 }
@@ -124,9 +124,9 @@ func (p *Pages) showRota(
 		people := session.ReadColleagues(rd, dept.ID, desk.RoleTrainee, shiftOwner(schedule.Shifts, &data.Form))
 		data.ID = dept.ID
 		data.Name = dept.Name
-		data.Zone = zoneLabel(rota.Zone(dept))
+		data.Zone = wording.ZoneLabel(rota.Zone(dept))
 		data.Version = schedule.Version
-		data.MayChange = managesDepartment(who, dept.ID)
+		data.MayChange = who.Manages(dept.ID)
 		names := rd.StaffNames()
 
 		if data.MayChange {
@@ -139,7 +139,7 @@ func (p *Pages) showRota(
 		}
 
 		monday := selectedMonday(r, rota.Today(*dept, p.Config.Now()))
-		data.Monday = isoDate(monday)
+		data.Monday = rota.FormatISODate(monday)
 		data.Swap = p.readSwaps(rd, who, dept, calendar, schedule, people, r.FormValue("shift"))
 		data.View = data.permittedView()
 		if data.View == weekView {
@@ -159,12 +159,12 @@ func (p *Pages) rotaDepartment(
 		return nil, nil
 	}
 
-	id := cmp.Or(r.PathValue("id"), defaultOrFirstDepartment(views))
+	id := cmp.Or(r.PathValue("id"), form.DefaultOrFirstDepartment(views))
 	if r.PathValue("id") == "" && len(who.Departments) > 0 && !who.Serves(id) {
 		id = who.Departments[0]
 	}
 
-	data.Departments = departmentChoices(views, id)
+	data.Departments = form.DepartmentChoices(views, id)
 	return rd.Department(id)
 }
 
@@ -176,19 +176,6 @@ func selectedMonday(r *http.Request, today desk.Day) desk.Day {
 	}
 	return day - desk.Day((day.Weekday()+6)%7)
 }
-
-// zoneLabel names a time zone after its city, as in "New York time".
-func zoneLabel(zone *time.Location) string {
-	name := zone.String()
-	i := strings.LastIndex(name, "/")
-	if i < 0 || strings.HasPrefix(name, "Etc/") {
-		return name
-	}
-	return strings.ReplaceAll(name[i+1:], "_", " ") + " time"
-}
-
-// isoDate formats a day as YYYY-MM-DD.
-func isoDate(day desk.Day) string { return rota.DateOf(day).Format(time.DateOnly) }
 
 // fillShifts lists the shift definitions by staff name, with ended ones last.
 func (data *rotaData) fillShifts(shifts []desk.Shift, names func(string) string, today desk.Day) {
@@ -205,7 +192,7 @@ func (data *rotaData) fillShifts(shifts []desk.Shift, names func(string) string,
 	}
 
 	slices.SortStableFunc(data.Shifts, func(a, b shiftRow) int {
-		return cmp.Or(boolToInt(a.Over)-boolToInt(b.Over), strings.Compare(a.Who, b.Who))
+		return cmp.Or(form.BoolToInt(a.Over)-form.BoolToInt(b.Over), strings.Compare(a.Who, b.Who))
 	})
 }
 
@@ -249,8 +236,8 @@ func (p *Pages) SetRota(w http.ResponseWriter, r *http.Request, who *session.Ide
 		return p.showRota(w, r, who, rotaData{View: formView, Form: typed}, err)
 	}
 
-	if shift, saved := typed.savedIn(r, schedule); saved && p.isResubmitted(r, who) {
-		return p.doneWithWarnings(w, r, rotaPath(r, schedule.Department), shiftSavedMessage(&shift), typed.warning)
+	if shift, saved := typed.savedIn(r, schedule); saved && p.IsResubmitted(r, who) {
+		return p.DoneWithWarnings(w, r, rotaPath(r, schedule.Department), shiftSavedMessage(&shift), typed.warning)
 	}
 
 	var shifts []desk.Shift
@@ -260,20 +247,20 @@ func (p *Pages) SetRota(w http.ResponseWriter, r *http.Request, who *session.Ide
 	}
 	if err == nil {
 		// A second click cancels this request, which must still update the calendar.
-		err = p.formManager(r, who).SetRota(context.WithoutCancel(r.Context()), schedule, shifts)
+		err = p.FormManager(r, who).SetRota(context.WithoutCancel(r.Context()), schedule, shifts)
 	}
 	if err != nil {
 		return p.showRota(w, r, who, rotaData{View: formView, Form: typed}, err)
 	}
 
-	return p.doneWithWarnings(w, r, rotaPath(r, schedule.Department), message, typed.warning)
+	return p.DoneWithWarnings(w, r, rotaPath(r, schedule.Department), message, typed.warning)
 }
 
 // rotaPath returns the URL of a department's rota, preserving the submitted week.
 func rotaPath(r *http.Request, department string) string {
 	path := "/rota/" + department
 	if day, err := rota.ParseDate(r.PostFormValue("week")); err == nil {
-		path += "?week=" + isoDate(day)
+		path += "?week=" + rota.FormatISODate(day)
 		if rotaView(r.PostFormValue("view")) == shiftsView {
 			path += "&view=" + string(shiftsView)
 		}
@@ -285,13 +272,13 @@ func rotaPath(r *http.Request, department string) string {
 func (p *Pages) ImportRota(w http.ResponseWriter, r *http.Request, who *session.Identity, schedule *desk.Rota) error {
 	imported, err := p.readRotaFile(r, who, schedule)
 	if err == nil {
-		err = requireEncoding(r, &imported.Report)
+		err = form.RequireEncoding(r, &imported.Report)
 	}
 	if err == nil {
-		err = requireAnswers(&imported.Report)
+		err = form.RequireAnswers(&imported.Report)
 	}
 	if err == nil {
-		err = p.formManager(r, who).SetRota(r.Context(), schedule, imported.Rota())
+		err = p.FormManager(r, who).SetRota(r.Context(), schedule, imported.Rota())
 	}
 
 	var wrong form.ValidationError
@@ -299,7 +286,7 @@ func (p *Pages) ImportRota(w http.ResponseWriter, r *http.Request, who *session.
 		return err
 	}
 	if wrong.Error != "" {
-		data := rotaData{View: importView, Mapping: newMappingForm(&imported.Report, rotaFields, readMapping(r))}
+		data := rotaData{View: importView, Mapping: form.NewMapping(&imported.Report, rotaFields, form.ReadMapping(r))}
 		return p.showRota(w, r, who, data, form.Invalid(wrong.Error, "file").Err())
 	}
 	message := "Rota imported: " + summarizeRotaImport(imported) + formatRotaWarnings(imported)

@@ -28,7 +28,7 @@ func planWeek(l *stafftest.Library) {
 	l.DoAsAdmin(&desk.SetDepartment{Department: desk.Department{ID: "reference", Name: "Reference", Default: true, Hours: hours}})
 	const shifts = "who,days,from,to,place\nana,mon-fri,8,13,Front desk\nben,mon-thu,13,20,Remote\n" +
 		"lena,tue-wed,12,16,Reading room\nana,wed,14,15,\n"
-	importRota(l.As("lena"), shifts).AssertContains(l.T, http.StatusOK, "4 added")
+	stafftest.ImportRota(l.As("lena"), shifts).AssertContains(l.T, http.StatusOK, "4 added")
 }
 
 func TestRotaCalendar(t *testing.T) {

@@ -8,13 +8,11 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk/rota"
+	"refdesk/gateway/web/staff/form"
 )
 
-const (
-	minutesPerDay = 24 * 60
-	// minBlockMinutes is the least height of a shift in the calendar, as in rota.css.
-	minBlockMinutes = 30
-)
+// minBlockMinutes is the least height of a shift in the calendar, as in rota.css.
+const minBlockMinutes = 30
 
 // blockKind is the type of a calendar block, and its CSS class.
 type blockKind string
@@ -36,7 +34,7 @@ type calendarBlock struct {
 }
 
 // Hours formats the block's time range.
-func (b calendarBlock) Hours() string { return formatHours(b.From, b.To) }
+func (b calendarBlock) Hours() string { return form.FormatTimeRange(b.From, b.To) }
 
 // ShortHours is like Hours, but fits half a column.
 func (b calendarBlock) ShortHours() string { return shortenHours(b.Hours()) }
@@ -53,10 +51,6 @@ func (b calendarBlock) Mine() bool {
 
 // drawnUntil returns the minute at which the block ends on screen.
 func (b calendarBlock) drawnUntil() uint16 { return max(b.To, b.From+minBlockMinutes) }
-
-func formatHours(from, to uint16) string {
-	return rota.FormatTimeOfDay(from) + "–" + rota.FormatTimeOfDay(to)
-}
 
 func sortBlocks(blocks []calendarBlock) {
 	slices.SortStableFunc(blocks, func(a, b calendarBlock) int { return cmp.Compare(a.From, b.From) })

@@ -72,7 +72,7 @@ func (p *Pages) PreviewRota(w http.ResponseWriter, r *http.Request, who *session
 		imported, err = p.readRotaFile(r, who, schedule)
 		shifts = imported.Rota()
 		out.Note = summarizeRotaImport(imported)
-		data.Mapping = newMappingForm(&imported.Report, rotaFields, readMapping(r))
+		data.Mapping = form.NewMapping(&imported.Report, rotaFields, form.ReadMapping(r))
 		out.describeFile(imported.Report, data.Mapping.Ignored)
 	} else {
 		data.Form, err = p.readShift(r, who)
@@ -112,7 +112,7 @@ func (p *Pages) PreviewRota(w http.ResponseWriter, r *http.Request, who *session
 // RotaToChange loads the rota named in the request path and checks that the user may edit it.
 func (p *Pages) RotaToChange(r *http.Request, who *session.Identity) (*desk.Rota, error) {
 	schedule, err := session.Read(p.Service, r, who, desk.Reader.Rota, r.PathValue("id"))
-	if err == nil && !managesDepartment(who, schedule.Department) {
+	if err == nil && !who.Manages(schedule.Department) {
 		err = &desk.Error{Code: desk.NotAllowed}
 	}
 	return schedule, err
@@ -184,18 +184,18 @@ func (p *Pages) readRotaFile(
 		}
 		o := rotafile.ImportOptions{
 			Order:     order,
-			Overrides: sheet.OverridesFrom(readMapping(r)),
+			Overrides: sheet.OverridesFrom(form.ReadMapping(r)),
 			Review:    r.PostFormValue("review") != "",
 			Current:   schedule.Shifts,
 			Special:   rota.SpecialHoursOf(rd, dept.ID),
 		}
 		imported, parseErr = rotafile.Import(data, *dept, rd.StaffList(), p.Config.Now(), o)
-		if choices, added := withPresetEncoding(readMapping(r), parseErr); added {
+		if choices, added := form.WithPresetEncoding(form.ReadMapping(r), parseErr); added {
 			o.Overrides = sheet.OverridesFrom(choices)
 			imported, parseErr = rotafile.Import(data, *dept, rd.StaffList(), p.Config.Now(), o)
 		}
 
-		offerEncodings(&imported.Report, parseErr)
+		form.OfferEncodings(&imported.Report, parseErr)
 		return nil
 	})
 
@@ -206,7 +206,7 @@ func (p *Pages) readRotaFile(
 		return imported, err
 	case errors.As(parseErr, &ambiguous):
 		why = fmt.Sprintf("%s. Please choose the date order, or write it in the file as %s or %s.",
-			parseErr, isoDate(ambiguous.Day), isoDate(ambiguous.Month))
+			parseErr, rota.FormatISODate(ambiguous.Day), rota.FormatISODate(ambiguous.Month))
 	case parseErr != nil:
 		why = parseErr.Error() + "."
 	case len(imported.Shifts) == 0:
@@ -223,4 +223,14 @@ func summarizeRotaImport(imported rotafile.Imported) string {
 	added, gone := imported.Changes()
 	counts := fmt.Sprintf("%d added, %d removed, %d unchanged.", len(added), len(gone), len(imported.Shifts)-len(added))
 	return strings.TrimSpace(counts + " " + imported.Stays)
+}
+
+// rotaFields alternates the keys and labels of the fields in rotafile.Headings.
+var rotaFields = []string{
+	"who", "Person or title", "given name", "First name", "family name", "Last name", "email", "Email",
+	"date", "Date", "days", "Weekdays", "from", "Start", "to", "End", "times", "Start and end", "end date", "End date",
+	"status", "Shift kind", "place", "Location", "notes", "Notes", "absent", "Absent or cancelled",
+	"substitute", "Substitute", "all day", "All day", "show as", "Show time as", "hours", "Paid hours",
+	"first", "First day", "last", "Last day", "except", "Exceptions",
+	sheet.DayHeading, "Day heading (grid)", sheet.TimeHeading, "Time heading (grid)", sheet.PersonHeading, "Person heading (grid)",
 }

@@ -16,6 +16,7 @@ import (
 	"refdesk/gateway/format/rotafile"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
+	"refdesk/gateway/wording"
 )
 
 // shiftForm is the form of a shift, as typed.
@@ -158,7 +159,7 @@ func (data *rotaData) fillForm(shifts []desk.Shift, department string, people se
 		return slices.Contains(p.Departments, department) || (p.Account == f.Staff && f.Index != "")
 	}).Choices(f.Staff)
 
-	for _, wd := range weekdays() {
+	for _, wd := range form.Weekdays() {
 		n := strconv.Itoa(int(wd))
 		f.Weekdays = append(f.Weekdays, form.NewChoice(n, wd.String(), slices.Contains(f.On, n)))
 	}
@@ -169,17 +170,17 @@ func shiftFormOf(shift *desk.Shift, index string) shiftForm {
 		Index: index,
 		Staff: shift.Staff,
 		Place: shift.Location,
-		From:  padNightTime(rota.FormatTimeOfDay(shift.From)),
-		To:    padNightTime(rota.FormatTimeOfDay(shift.To)),
+		From:  form.PadNightTime(rota.FormatTimeOfDay(shift.From)),
+		To:    form.PadNightTime(rota.FormatTimeOfDay(shift.To)),
 	}
 
 	if shift.First == shift.Last && shift.First != 0 {
-		f.Date = isoDate(shift.First)
+		f.Date = rota.FormatISODate(shift.First)
 		return f
 	}
 
-	f.First = either(shift.First != 0, isoDate(shift.First), "")
-	f.Last = either(shift.Last != 0, isoDate(shift.Last), "")
+	f.First = wording.Either(shift.First != 0, rota.FormatISODate(shift.First), "")
+	f.Last = wording.Either(shift.Last != 0, rota.FormatISODate(shift.Last), "")
 	if shift.Every > 1 {
 		f.Every = strconv.Itoa(int(shift.Every))
 	}
@@ -192,7 +193,7 @@ func shiftFormOf(shift *desk.Shift, index string) shiftForm {
 
 	var except []string
 	for _, d := range shift.Except {
-		except = append(except, isoDate(d))
+		except = append(except, rota.FormatISODate(d))
 	}
 
 	f.Except = strings.Join(except, " ")

@@ -155,7 +155,7 @@ func TestShiftsAreSwappedOnThePage(t *testing.T) {
 		Hours:   rota.AlwaysOpen(),
 	}})
 
-	importRota(l.As("lena"), "who,days,from,to\nana,tue,9,13\nben,wed,9,13\n").AssertContains(t, http.StatusOK, "2 added")
+	stafftest.ImportRota(l.As("lena"), "who,days,from,to\nana,tue,9,13\nben,wed,9,13\n").AssertContains(t, http.StatusOK, "2 added")
 	ana := l.As("ana")
 	ben := l.As("ben")
 	ana.Get("/rota?view=swap").AssertContains(t, http.StatusOK, "Swap shifts", "Tue 8 Sep 9:00-13:00", "Ben Okoro, Wed 9 Sep 9:00-13:00")
@@ -183,24 +183,15 @@ func TestShiftsAreSwappedOnThePage(t *testing.T) {
 	}
 }
 
-// importRota puts a table in place of the rota, and looks at the page that follows.
-func importRota(v *stafftest.Visitor, table string) stafftest.Page {
-	p := v.Upload("/rota/reference/import", "", "rota.csv", table)
-	if p.Status == http.StatusSeeOther {
-		return v.Get(p.Location())
-	}
-	return p
-}
-
 func TestRotaFromAFile(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	lead := l.As("lena")
-	importRota(lead, "who,days,from,to\nana,mon-fri,9,13\nnobody,mon,9,10\nben,mon-fri,13,17\n").
+	stafftest.ImportRota(lead, "who,days,from,to\nana,mon-fri,9,13\nnobody,mon,9,10\nben,mon-fri,13,17\n").
 		AssertContains(t, http.StatusOK, "2 added, 0 removed, 0 unchanged", "Line 3: «nobody» does not match a staff member; skipped.", "Ana Lima", "Ben Okoro")
-	importRota(lead, "who,days,from,to\nana,mon-fri,9,13\n").AssertContains(t, http.StatusOK, "0 added, 1 removed, 1 unchanged")
-	importRota(lead, "hello").AssertContains(t, http.StatusUnprocessableEntity, "the column «who» is missing")
-	importRota(lead, "who,date,from,to\nana,3/2/2099,9,13\n").AssertContains(t, http.StatusUnprocessableEntity, "line 2:", "choose the date order")
-	importRota(lead, "who,days,from,to\n").AssertContains(t, http.StatusUnprocessableEntity, "this file has no future shifts")
+	stafftest.ImportRota(lead, "who,days,from,to\nana,mon-fri,9,13\n").AssertContains(t, http.StatusOK, "0 added, 1 removed, 1 unchanged")
+	stafftest.ImportRota(lead, "hello").AssertContains(t, http.StatusUnprocessableEntity, "the column «who» is missing")
+	stafftest.ImportRota(lead, "who,date,from,to\nana,3/2/2099,9,13\n").AssertContains(t, http.StatusUnprocessableEntity, "line 2:", "choose the date order")
+	stafftest.ImportRota(lead, "who,days,from,to\n").AssertContains(t, http.StatusUnprocessableEntity, "this file has no future shifts")
 	lead.Post("/rota/reference/import").AssertContains(t, http.StatusUnprocessableEntity, "Please choose a calendar")
 	lead.Get("/rota").AssertContains(t, http.StatusOK, "Ana Lima")
 }
@@ -211,17 +202,17 @@ func TestRotaImportKeepsEarlierShifts(t *testing.T) {
 		october = header + "ben,2026-10-01,9,13\n"
 	)
 	lead := stafftest.NewLibrary(t).As("lena")
-	importRota(lead, header+"ana,2026-09-10,9,13\n").AssertContains(t, http.StatusOK, "1 added")
-	importRota(lead, october).AssertContains(t, http.StatusUnprocessableEntity, "chats would not ring from 11 September 2026 to 30 September 2026")
-	importRota(lead, header+"ana,2026-09-29,9,13\nana,2026-09-30,9,13\nana,2026-09-10,9,13\n").AssertContains(t, http.StatusOK, "2 added, 0 removed, 1 unchanged.")
+	stafftest.ImportRota(lead, header+"ana,2026-09-10,9,13\n").AssertContains(t, http.StatusOK, "1 added")
+	stafftest.ImportRota(lead, october).AssertContains(t, http.StatusUnprocessableEntity, "chats would not ring from 11 September 2026 to 30 September 2026")
+	stafftest.ImportRota(lead, header+"ana,2026-09-29,9,13\nana,2026-09-30,9,13\nana,2026-09-10,9,13\n").AssertContains(t, http.StatusOK, "2 added, 0 removed, 1 unchanged.")
 
 	const summary = "1 added, 0 removed, 0 unchanged. Shifts that stay before 1 October 2026: 3."
 	lead.Upload("/rota/reference/preview", "", "rota.csv", october).AssertContains(t, http.StatusOK, summary, "9:00-13:00 Ana Lima")
-	importRota(lead, october).AssertContains(t, http.StatusOK, summary)
-	importRota(lead, october).AssertContains(t, http.StatusOK, "0 added, 0 removed, 1 unchanged.")
+	stafftest.ImportRota(lead, october).AssertContains(t, http.StatusOK, summary)
+	stafftest.ImportRota(lead, october).AssertContains(t, http.StatusOK, "0 added, 0 removed, 1 unchanged.")
 
 	correction := header + "ben,2026-09-30,9,13\n"
-	unanswered := importRota(lead, correction)
+	unanswered := stafftest.ImportRota(lead, correction)
 	unanswered.AssertContains(t, http.StatusUnprocessableEntity, "other shifts after that, on 1 October 2026")
 	if !strings.Contains(unanswered.Body, sheet.AnswerKey("later-shifts")+`" required>`) {
 		t.Error("got an optional answer, want a required one, so that the browser keeps the file")

@@ -73,8 +73,8 @@ func (data *rotaData) readWeek(
 
 	week := &rotaWeek{
 		Title:     weekTitle(monday),
-		Before:    isoDate(monday - 7),
-		After:     isoDate(monday + 7),
+		Before:    rota.FormatISODate(monday - 7),
+		After:     rota.FormatISODate(monday + 7),
 		Now:       uint16(now.Hour()*60 + now.Minute()),
 		monday:    monday,
 		workloads: map[string]workload{},
@@ -113,9 +113,9 @@ func (data *rotaData) newCalendarShift(o rota.Occurrence, account, name string) 
 	shift := calendarShift{
 		Key:      rota.ShiftKey(desk.DatedShift{Staff: o.Staff, Day: o.Day, From: o.Shift.From}),
 		Index:    o.Index,
-		Who:      either(o.Staff == account, "You", name),
+		Who:      wording.Either(o.Staff == account, "You", name),
 		Place:    o.Location,
-		Hours:    formatHours(o.Shift.From, o.Shift.To),
+		Hours:    form.FormatTimeRange(o.Shift.From, o.Shift.To),
 		Date:     rota.DateOf(o.Day),
 		Mine:     o.Staff == account,
 		Repeats:  o.First == 0 || o.First != o.Last,
@@ -140,9 +140,9 @@ func (w *rotaWeek) addShift(o rota.Occurrence, shift calendarShift) {
 		}
 	}
 
-	add(o.Day, o.Shift.From, min(o.Shift.To, minutesPerDay))
-	if o.Shift.To > minutesPerDay {
-		add(o.Day+1, 0, o.Shift.To-minutesPerDay)
+	add(o.Day, o.Shift.From, min(o.Shift.To, form.MinutesPerDay))
+	if o.Shift.To > form.MinutesPerDay {
+		add(o.Day+1, 0, o.Shift.To-form.MinutesPerDay)
 	}
 	if load := w.workloads[o.Staff]; o.Day >= w.monday {
 		w.workloads[o.Staff] = workload{load.shifts + 1, load.total + o.To.Sub(o.From)}

@@ -211,7 +211,7 @@ func (data *savedReplyData) filter(all []*savedReply) {
 		}
 
 		data.All++
-		data.Shared += boolToInt(reply.Shared)
+		data.Shared += form.BoolToInt(reply.Shared)
 		if data.View == "" || reply.Shared == (data.View == "shared") {
 			data.Replies = append(data.Replies, reply)
 		}
@@ -225,6 +225,6 @@ func (p *Pages) SavedRepliesFile(w http.ResponseWriter, r *http.Request, who *se
 	if err != nil {
 		return err
 	}
-	setDownloadHeaders(w, "replies.csv", csvType)
+	session.SetDownloadHeaders(w, "replies.csv", session.CSVType)
 	return savedreplyfile.Write(w, all)
 }

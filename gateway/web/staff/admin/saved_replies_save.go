@@ -17,14 +17,6 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-// savedReplyOwner returns the owner of the saved reply in a form: the user, or "" if it is shared.
-func savedReplyOwner(r *http.Request, who *session.Identity) string {
-	if r.FormValue("shared") != "" {
-		return ""
-	}
-	return who.Account
-}
-
 // readReplyForm parses the editor. Translations are in fields such as "text.es": an empty field
 // deletes the translation, and a missing one leaves it unchanged.
 func readReplyForm(r *http.Request) *savedReply {
@@ -61,7 +53,7 @@ func (p *Pages) SetSavedReply(w http.ResponseWriter, r *http.Request, who *sessi
 		return p.showSavedReplies(w, r, who, typed, err)
 	}
 
-	changes, err := typed.changes(all, savedReplyOwner(r, who))
+	changes, err := typed.changes(all, session.SavedReplyOwner(r, who))
 	if err == nil {
 		err = p.submitReplyChanges(r, who, changes)
 	}
@@ -71,7 +63,7 @@ func (p *Pages) SetSavedReply(w http.ResponseWriter, r *http.Request, who *sessi
 	if err != nil {
 		return p.showSavedReplies(w, r, who, typed, err)
 	}
-	return p.doneWithWarnings(w, r, newSavedReplyData(r).Link(typed.Name), "“"+typed.Name+"” is saved.", typed.placeholderWarning())
+	return p.DoneWithWarnings(w, r, newSavedReplyData(r).Link(typed.Name), "“"+typed.Name+"” is saved.", typed.placeholderWarning())
 }
 
 // placeholderWarning returns the first console.PlaceholderWarning for any of the reply's texts.
@@ -120,7 +112,7 @@ func (s *savedReply) changes(all []*savedReply, owner string) ([]replyChange, er
 	}
 
 	out := []replyChange{{"", &desk.SetSavedReply{SavedReply: base}}}
-	count := countReplyRecords(all, s.Shared) + boolToInt(!stored.MayDelete)
+	count := countReplyRecords(all, s.Shared) + form.BoolToInt(!stored.MayDelete)
 	for _, t := range s.Translations {
 		old := stored.translation(t.Tag)
 		savedReply := desk.SavedReply{Owner: owner, Name: s.Name + "." + t.Tag, Text: t.Text}
@@ -131,7 +123,7 @@ func (s *savedReply) changes(all []*savedReply, owner string) ([]replyChange, er
 				return nil, err
 			}
 			out = append(out, replyChange{t.Tag, &desk.SetSavedReply{SavedReply: savedReply}})
-			count += boolToInt(old.Text == "" || old.Locked)
+			count += form.BoolToInt(old.Text == "" || old.Locked)
 		case old.Locked:
 			return nil, form.Invalid("The "+t.Language()+" text belongs to the whole desk, so you can’t remove it.", "text."+t.Tag).Err()
 		default:
@@ -152,9 +144,9 @@ func countReplyRecords(all []*savedReply, shared bool) (n int) {
 		if reply.Shared != shared {
 			continue
 		}
-		n += boolToInt(reply.MayDelete)
+		n += form.BoolToInt(reply.MayDelete)
 		for _, t := range reply.Translations {
-			n += boolToInt(!t.Locked)
+			n += form.BoolToInt(!t.Locked)
 		}
 	}
 	return n
@@ -201,7 +193,7 @@ func (p *Pages) DeleteSavedReply(w http.ResponseWriter, r *http.Request, who *se
 	}
 
 	name := r.PostFormValue("name")
-	owner := savedReplyOwner(r, who)
+	owner := session.SavedReplyOwner(r, who)
 	var changes []replyChange
 	if reply := findReply(all, name); reply != nil && reply.MayDelete && reply.Shared == (owner == "") {
 		for _, t := range reply.Translations {
@@ -214,5 +206,5 @@ func (p *Pages) DeleteSavedReply(w http.ResponseWriter, r *http.Request, who *se
 	// The default text goes last, so that an outage leaves no translation without it.
 	changes = append(changes, replyChange{"", &desk.DeleteSavedReply{Owner: owner, Name: name}})
 	err = p.submitReplyChanges(r, who, changes)
-	return p.finishDelete(w, r, newSavedReplyData(r).Link(""), "“"+name+"” was removed.", err)
+	return p.FinishDelete(w, r, newSavedReplyData(r).Link(""), "“"+name+"” was removed.", err)
 }

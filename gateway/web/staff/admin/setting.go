@@ -5,10 +5,8 @@ package admin
 import (
 	"net/http"
 	"net/url"
-	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 )
 
@@ -38,18 +36,5 @@ func (p *Pages) setSetting(
 	if s.Page == detailsPath { // which may have to ask for confirmation
 		return p.setDetails(w, r, who, url.Values{s.Name: {typed}})
 	}
-
-	value, err := p.formManager(r, who).SetSetting(r.Context(), s, typed)
-	if err != nil && s.Label != "" { // show the form again with the submitted value
-		return p.Render(w, r, who, "setting", session.Page{Title: s.Label, Err: err, Data: &struct {
-			form.ValidationError
-			Name string
-		}{Name: s.Name}})
-	}
-
-	message := strings.ReplaceAll(s.Set, "$value", value)
-	if value == s.Default {
-		message = s.Unset
-	}
-	return p.finish(w, r, s.Page, "Saved. "+message, err)
+	return p.SaveSetting(w, r, who, s, typed)
 }

@@ -11,7 +11,9 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/ops/adminops"
 	"refdesk/gateway/web"
+	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
 )
@@ -20,13 +22,13 @@ import (
 type setupTask struct {
 	Name  string
 	Done  bool
-	Text  string // current status or instructions
-	Path  string // page for the task; "" if it is done in the configuration file
-	Page  string // name of that page
-	Lines string // lines to add to the configuration file; "" = none
-	Later bool   // the task is optional
-	Topic Topic  // problems with this topic mark the task as not done
-	Start bool   // Lines need a restart
+	Text  string         // current status or instructions
+	Path  string         // page for the task; "" if it is done in the configuration file
+	Page  string         // name of that page
+	Lines string         // lines to add to the configuration file; "" = none
+	Later bool           // the task is optional
+	Topic adminops.Topic // problems with this topic mark the task as not done
+	Start bool           // Lines need a restart
 
 	Setting string // a switch with which the admin confirms the task
 }
@@ -51,7 +53,7 @@ func (p *Pages) SetupPage(w http.ResponseWriter, r *http.Request, who *session.I
 		return err
 	}
 
-	data := setupData{Problems: status.problemTexts(""), Serves: len(who.Departments) > 0}
+	data := setupData{Problems: status.ProblemTexts(""), Serves: len(who.Departments) > 0}
 	page := session.Page{Title: "Set up the desk", Section: "/setup", Data: &data}
 	return p.Show(w, r, who, "setup", page, func(rd desk.Reader) error {
 		mail := p.mailTask(rd)
@@ -61,12 +63,12 @@ func (p *Pages) SetupPage(w http.ResponseWriter, r *http.Request, who *session.I
 		})
 
 		data.Ready = len(departments) > 0 && len(people) > 0
-		department := defaultOrFirstDepartment(departments)
+		department := form.DefaultOrFirstDepartment(departments)
 		data.Chat = strings.TrimSuffix(p.Server.PatronURL(p.deps.ChatURL), "/") + "/chat/" + department
 		data.Closed = outsideHours(rd, department, p.Now())
 		data.Needed = p.requiredTasks(rd, len(people), mail, status)
 		data.Later = p.optionalTasks(rd, status)
-		for _, t := range []setupTask{status.Alerts.task(), p.signInTask(rd)} {
+		for _, t := range []setupTask{alertTask(status.Alerts), p.signInTask(rd)} {
 			if t.Later {
 				data.Later = slices.Insert(data.Later, 0, t)
 			} else {
@@ -77,7 +79,7 @@ func (p *Pages) SetupPage(w http.ResponseWriter, r *http.Request, who *session.I
 
 		for i := range data.Needed {
 			t := &data.Needed[i]
-			if problems := status.problemTexts(t.Topic); t.Topic != "" && len(problems) > 0 {
+			if problems := status.ProblemTexts(t.Topic); t.Topic != "" && len(problems) > 0 {
 				t.Done = false
 				t.Text = strings.Join(problems, " ")
 				t.Lines = ""
@@ -130,14 +132,14 @@ func departmentTask(rd desk.Reader) setupTask {
 
 // requiredTasks returns the tasks to finish before going live.
 func (p *Pages) requiredTasks(
-	rd desk.Reader, people int, mail setupTask, status ClusterStatus,
+	rd desk.Reader, people int, mail setupTask, status adminops.ClusterStatus,
 ) []setupTask {
 	return []setupTask{
 		p.nameTask(rd.Setting(desk.NameSetting)),
 		departmentTask(rd),
 		{
 			Name: "Staff to answer chats", Path: "/people", Page: "Staff", Done: people > 0,
-			Text: either(people > 0, wording.CountPlain(people, "colleague")+" can answer.",
+			Text: wording.Either(people > 0, wording.CountPlain(people, "colleague")+" can answer.",
 				"No staff can claim chats yet. Invite staff and add them to a department, including yourself if you answer chats."),
 		},
 		p.certificateTask(status),
@@ -145,12 +147,12 @@ func (p *Pages) requiredTasks(
 		p.widgetTask(),
 		{
 			Name:  "Nightly backups",
-			Topic: TopicBackup,
+			Topic: adminops.TopicBackup,
 			Path:  "/nodes",
 			Page:  "Nodes",
 			Done:  status.BackedUp,
 			Text:  cmp.Or(status.Backup, "Backups are off. Choose a directory on another disk that the service can write to."),
-			Lines: either(status.Backup == "", "[backup]\ndir = \"/var/backups/refdesk\"", ""),
+			Lines: wording.Either(status.Backup == "", "[backup]\ndir = \"/var/backups/refdesk\"", ""),
 		},
 		deskKeyTask(rd),
 	}
@@ -163,7 +165,7 @@ func deskKeyTask(rd desk.Reader) setupTask {
 		Name:    "A copy of the desk key",
 		Done:    saved,
 		Setting: desk.KeySavedSetting,
-		Text: either(saved, "An admin has confirmed that the key is stored safely.",
+		Text: wording.Either(saved, "An admin has confirmed that the key is stored safely.",
 			"No backup can be restored without the desk key. In the server’s data directory, run “base64 desk.key”, and store the result in your password manager."),
 	}
 }
@@ -171,7 +173,7 @@ func deskKeyTask(rd desk.Reader) setupTask {
 // signInTask is required once single sign-on or LDAP is configured, and done when an admin has used it.
 func (p *Pages) signInTask(rd desk.Reader) setupTask {
 	t := setupTask{Name: "Campus sign-in", Path: "/people#campus-h", Page: "Staff"}
-	if len(p.issuers()) == 0 {
+	if len(p.Issuers()) == 0 {
 		t.Later = true
 		t.Text = "Staff use local passwords. To let them use their university accounts, connect single sign-on or LDAP before you invite them."
 		t.Path = "/help/operations/authentication"
@@ -179,7 +181,7 @@ func (p *Pages) signInTask(rd desk.Reader) setupTask {
 		return t
 	}
 
-	campus := rd.CampusSignIn(p.issuers())
+	campus := rd.CampusSignIn(p.Issuers())
 	t.Done = campus.HasAdmin
 	switch {
 	case !campus.HasAdmin:
@@ -195,9 +197,9 @@ func (p *Pages) signInTask(rd desk.Reader) setupTask {
 }
 
 // optionalTasks returns the recommended tasks that can wait.
-func (p *Pages) optionalTasks(rd desk.Reader, status ClusterStatus) []setupTask {
+func (p *Pages) optionalTasks(rd desk.Reader, status adminops.ClusterStatus) []setupTask {
 	helpline := rd.Setting(desk.HelplineSetting)
-	campus := p.campusNetworks()
+	campus := p.FormatCampusNetworks()
 	faqs := len(rd.FAQs())
 	voters := 0
 
@@ -214,11 +216,11 @@ func (p *Pages) optionalTasks(rd desk.Reader, status ClusterStatus) []setupTask 
 			Path:  "/urgent#helpline",
 			Page:  "Calls for help",
 			Done:  helpline != "",
-			Text:  cmp.Or(helpline, "A patron in crisis may write while the chat is closed. Tell them where to turn, for example: “"+proposedHelpline+"”"),
+			Text:  cmp.Or(helpline, "A patron in crisis may write while the chat is closed. Tell them where to turn, for example: “"+wording.ProposedHelpline+"”"),
 		},
 		{
 			Name: "Campus networks", Later: true, Path: "/bans#campus", Page: "Bans", Done: campus != "",
-			Text: either(campus != "", "Exempt from IP bans: "+campus+".",
+			Text: wording.Either(campus != "", "Exempt from IP bans: "+campus+".",
 				"Which IP addresses do your campus and your public computers share? List them, or blocking one patron’s IP address there will shut out the others too."),
 		},
 		{
@@ -227,27 +229,19 @@ func (p *Pages) optionalTasks(rd desk.Reader, status ClusterStatus) []setupTask 
 			Path:  "/faqs",
 			Page:  "FAQs",
 			Done:  faqs > 0,
-			Text:  either(faqs > 0, wording.CountPlain(faqs, "answer")+".", "Patrons are shown answers before they ask. Write some, or import those that you have."),
+			Text:  wording.Either(faqs > 0, wording.CountPlain(faqs, "answer")+".", "Patrons are shown answers before they ask. Write some, or import those that you have."),
 		},
 		{
 			Name: "Failover", Later: true, Path: "/nodes", Page: "Nodes", Done: voters >= 3,
-			Text: either(voters >= 3, wording.CountPlain(voters, "node")+" vote.",
+			Text: wording.Either(voters >= 3, wording.CountPlain(voters, "node")+" vote.",
 				"When the only node fails, chat is down. Three nodes carry on when one fails: refdesk token here, refdesk join there."),
 		},
 	}
 }
 
-// either returns yes if ok is true, otherwise no.
-func either(ok bool, yes, no string) string {
-	if ok {
-		return yes
-	}
-	return no
-}
-
 // nameTask checks that the desk has a library name and a public URL.
 func (p *Pages) nameTask(name string) setupTask {
-	t := setupTask{Name: "Library name and URL", Topic: TopicAddress, Path: detailsPath, Page: "Library details"}
+	t := setupTask{Name: "Library name and URL", Topic: adminops.TopicAddress, Path: detailsPath, Page: "Library details"}
 	address := p.Server.PatronURL(p.deps.ChatURL)
 	u, err := url.Parse(address)
 	switch {
@@ -266,8 +260,8 @@ func (p *Pages) nameTask(name string) setupTask {
 }
 
 // certificateTask checks that the desk uses HTTPS with a trusted certificate.
-func (p *Pages) certificateTask(status ClusterStatus) setupTask {
-	t := setupTask{Name: "TLS certificate", Topic: TopicCertificate}
+func (p *Pages) certificateTask(status adminops.ClusterStatus) setupTask {
+	t := setupTask{Name: "TLS certificate", Topic: adminops.TopicCertificate}
 	const acmeConfig = "[tls.acme]\nemail = \"it@library.example\""
 	switch {
 	case !strings.HasPrefix(p.URL(), "https://"):
@@ -306,9 +300,9 @@ const mailActivityWindow = 30 * 24 * time.Hour
 
 // mailTask checks that email was recently sent and received. A configured server is not enough.
 func (p *Pages) mailTask(r desk.Reader) setupTask {
-	t := setupTask{Name: "Mail", Topic: TopicMail, Path: "/mail-accounts", Page: "Mail accounts"}
+	t := setupTask{Name: "Mail", Topic: adminops.TopicMail, Path: "/mail-accounts", Page: "Mail accounts"}
 	accounts := slices.DeleteFunc(p.deps.Accounts.Accounts(r), func(a *desk.MailAccount) bool { return a.Off })
-	if p.deps.Mailer == nil || (p.deps.Captured() && len(accounts) == 0) {
+	if p.Mailer == nil || (p.deps.Captured() && len(accounts) == 0) {
 		t.Text = "Tickets are answered by email, and the desk can't send any yet. Connect the library's mailbox."
 		return t
 	}

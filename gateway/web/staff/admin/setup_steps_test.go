@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/ops/adminops"
 	"refdesk/gateway/web/staff"
-	"refdesk/gateway/web/staff/admin"
 	"refdesk/gateway/web/staff/internal/stafftest"
 	"refdesk/gateway/web/staff/session"
 )
@@ -32,14 +32,14 @@ func TestSetupSaysThatTheDepartmentIsClosed(t *testing.T) {
 
 func TestSetupOfXMPP(t *testing.T) {
 	for _, c := range []struct {
-		connect    admin.Connect
+		connect    adminops.Connect
 		want       string
 		wantChange string
 	}{
-		{admin.Connect{Listen: "127.0.0.1:5300", Port: 5300, LocalOnly: true}, "listens only on 127.0.0.1:5300", `listen = ":5300"`},
-		{admin.Connect{LocalOnly: true}, "The XMPP server is off", `listen = ":5222"`},
-		{admin.Connect{Listen: ":5222", Port: 5222}, "listens on :5222.", ""},
-		{admin.Connect{Listen: "127.0.0.1:5222", LocalOnly: true, Library: "library.example"}, "their accounts on library.example", ""},
+		{adminops.Connect{Listen: "127.0.0.1:5300", Port: 5300, LocalOnly: true}, "listens only on 127.0.0.1:5300", `listen = ":5300"`},
+		{adminops.Connect{LocalOnly: true}, "The XMPP server is off", `listen = ":5222"`},
+		{adminops.Connect{Listen: ":5222", Port: 5222}, "listens on :5222.", ""},
+		{adminops.Connect{Listen: "127.0.0.1:5222", LocalOnly: true, Library: "library.example"}, "their accounts on library.example", ""},
 	} {
 		l := stafftest.NewLibrary(t, func(_ *session.Config, d *staff.Deps) { d.Admin.Connect = c.connect })
 		page := l.As("rosa").Get("/setup")

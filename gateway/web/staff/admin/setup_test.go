@@ -9,8 +9,8 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
+	"refdesk/gateway/ops/adminops"
 	"refdesk/gateway/web/staff"
-	"refdesk/gateway/web/staff/admin"
 	"refdesk/gateway/web/staff/internal/stafftest"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/web/webtest"
@@ -48,13 +48,13 @@ type newNode struct{}
 
 func (newNode) LogHolds(context.Context, ...string) (bool, error) { return false, nil }
 
-func (newNode) Nodes(context.Context) (admin.ClusterStatus, error) {
-	return admin.ClusterStatus{
+func (newNode) Nodes(context.Context) (adminops.ClusterStatus, error) {
+	return adminops.ClusterStatus{
 		Here:      "n0",
 		Leader:    "n0",
 		Quorum:    true,
 		Untrusted: true,
-		Nodes:     []admin.NodeRow{{ID: "n0", Voter: true, Up: true}},
+		Nodes:     []adminops.NodeRow{{ID: "n0", Voter: true, Up: true}},
 	}, nil
 }
 

@@ -6,7 +6,9 @@ import (
 	"cmp"
 	"fmt"
 
+	"refdesk/gateway/ops/adminops"
 	"refdesk/gateway/web/staff/internal/topic"
+	"refdesk/gateway/wording"
 )
 
 // configurationHelp is the URL of a section of the manual's Configuration page, without its anchor.
@@ -16,7 +18,7 @@ const configurationHelp = "/help/operations/configuration#" + topic.AnchorPrefix
 const defaultXMPPPort = 5222
 
 // xmppTask says where the XMPP server listens. It can't tell whether a firewall lets clients in.
-func xmppTask(c Connect, status ClusterStatus) setupTask {
+func xmppTask(c adminops.Connect, status adminops.ClusterStatus) setupTask {
 	t := setupTask{Name: "XMPP clients", Later: true, Path: "/devices#section-clients", Page: "Your account"}
 	requirements := "Clients need the port to be open in your firewall, and a trusted certificate for " + c.Domain + "."
 
@@ -46,7 +48,7 @@ func xmppTask(c Connect, status ClusterStatus) setupTask {
 		return t
 	case status.XMPPUntrusted:
 		t.Text = "The XMPP server listens on " + c.Listen + ", but it has no trusted certificate for " + c.Domain + ". " +
-			either(len(status.problemTexts(TopicCertificate)) > 0,
+			wording.Either(len(status.ProblemTexts(adminops.TopicCertificate)) > 0,
 				"The step “TLS certificate” above says why.", "If the desk obtains its own, that takes about a minute.")
 		t.Path = configurationHelp + "certificates"
 		t.Page = "Certificates"

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
+	"refdesk/gateway/ops/adminops"
 	"refdesk/gateway/web/staff"
-	"refdesk/gateway/web/staff/admin"
 	"refdesk/gateway/web/staff/internal/stafftest"
 	"refdesk/gateway/web/staff/session"
 )
@@ -17,29 +17,29 @@ import (
 // fixedStatus is a cluster that always reports the same status.
 type fixedStatus struct {
 	newNode
-	status admin.ClusterStatus
+	status adminops.ClusterStatus
 }
 
-func (c fixedStatus) Nodes(context.Context) (admin.ClusterStatus, error) { return c.status, nil }
+func (c fixedStatus) Nodes(context.Context) (adminops.ClusterStatus, error) { return c.status, nil }
 
 func TestFirstOptionalStepIsXMPP(t *testing.T) {
-	open := admin.Connect{Domain: "desk.example", Listen: ":5222", Port: 5222}
-	failed := []admin.Problem{{Topic: admin.TopicCertificate, Text: "The order failed."}}
+	open := adminops.Connect{Domain: "desk.example", Listen: ":5222", Port: 5222}
+	failed := []adminops.Problem{{Topic: adminops.TopicCertificate, Text: "The order failed."}}
 
 	for name, c := range map[string]struct {
-		connect admin.Connect
-		status  admin.ClusterStatus
+		connect adminops.Connect
+		status  adminops.ClusterStatus
 		want    []string
 	}{
-		"trusted":        {open, admin.ClusterStatus{}, []string{">done<"}},
-		"renewal failed": {open, admin.ClusterStatus{Problems: failed}, []string{">done<"}},
-		"on order":       {open, admin.ClusterStatus{XMPPUntrusted: true}, []string{">to do<", "about a minute"}},
-		"order failed":   {open, admin.ClusterStatus{XMPPUntrusted: true, Problems: failed}, []string{">to do<", "above says why"}},
-		"own CA":         {open, admin.ClusterStatus{XMPPUntrusted: true, OwnCA: true}, []string{">to do<", "Certificate files"}},
-		"library server": {admin.Connect{Library: "library.example"}, admin.ClusterStatus{XMPPUntrusted: true}, []string{">done<"}},
+		"trusted":        {open, adminops.ClusterStatus{}, []string{">done<"}},
+		"renewal failed": {open, adminops.ClusterStatus{Problems: failed}, []string{">done<"}},
+		"on order":       {open, adminops.ClusterStatus{XMPPUntrusted: true}, []string{">to do<", "about a minute"}},
+		"order failed":   {open, adminops.ClusterStatus{XMPPUntrusted: true, Problems: failed}, []string{">to do<", "above says why"}},
+		"own CA":         {open, adminops.ClusterStatus{XMPPUntrusted: true, OwnCA: true}, []string{">to do<", "Certificate files"}},
+		"library server": {adminops.Connect{Library: "library.example"}, adminops.ClusterStatus{XMPPUntrusted: true}, []string{">done<"}},
 		"off": {
-			admin.Connect{LocalOnly: true},
-			admin.ClusterStatus{},
+			adminops.Connect{LocalOnly: true},
+			adminops.ClusterStatus{},
 			[]string{">to do<", "port 5222 must be free", `href="/help/operations/xmpp-server">Your own XMPP server`},
 		},
 	} {
@@ -61,7 +61,7 @@ func TestFirstOptionalStepIsXMPP(t *testing.T) {
 }
 
 func TestClientPasswordPageNamesOnlyOpenPorts(t *testing.T) {
-	for want, connect := range map[string]admin.Connect{
+	for want, connect := range map[string]adminops.Connect{
 		"XMPP server is off":   {Domain: "desk.example"},
 		"Port with STARTTLS":   {Domain: "desk.example", Port: 5222},
 		"Port with direct TLS": {Domain: "desk.example", TLS: 5223},

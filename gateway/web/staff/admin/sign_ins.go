@@ -42,7 +42,7 @@ type signInRow struct {
 
 // SignInsPage handles GET /sign-ins.
 func (p *Pages) SignInsPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	data := signInsData{ExternalSignIn: len(p.issuers()) > 0, Rules: len(p.Rules().Roles) > 0}
+	data := signInsData{ExternalSignIn: len(p.Issuers()) > 0, Rules: len(p.Rules().Roles) > 0}
 	page := session.Page{Title: "Groups at sign-in", Section: "/people", Data: &data}
 	return p.Show(w, r, who, "sign_ins", page, func(rd desk.Reader) error {
 		if provider := p.Provider(); provider != nil {

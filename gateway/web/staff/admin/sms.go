@@ -46,7 +46,7 @@ func (p *Pages) SMSPage(w http.ResponseWriter, r *http.Request, who *session.Ide
 
 // SMSNumberPage handles GET /sms/{id}.
 func (p *Pages) SMSNumberPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	n, err := p.formManager(r, who).SMSNumber(r.Context(), r.PathValue("id"))
+	n, err := p.FormManager(r, who).SMSNumber(r.Context(), r.PathValue("id"))
 	if err != nil {
 		return err
 	}
@@ -75,7 +75,7 @@ func (p *Pages) showSMS(w http.ResponseWriter, r *http.Request, who *session.Ide
 
 	return p.Show(w, r, who, "sms", page, func(rd desk.Reader) error {
 		departments := rd.DepartmentNames()
-		data.Departments = departmentChoices(departments, cmp.Or(typed.Department, defaultOrFirstDepartment(departments)))
+		data.Departments = form.DepartmentChoices(departments, cmp.Or(typed.Department, form.DefaultOrFirstDepartment(departments)))
 
 		numbers := rd.SMSNumbers()
 		if !typed.New {
@@ -122,7 +122,7 @@ func (p *Pages) SaveSMSNumber(w http.ResponseWriter, r *http.Request, who *sessi
 		x.URL = form.Field(r, "url")
 	}
 
-	n, err := p.formManager(r, who).SetSMSNumber(r.Context(), p.deps.SMS, x)
+	n, err := p.FormManager(r, who).SetSMSNumber(r.Context(), p.deps.SMS, x)
 	if err != nil {
 		return p.showSMS(w, r, who, x, err)
 	}
@@ -159,12 +159,12 @@ func describeEmptyFields(r *http.Request, x adminops.SMSChange, gateway desk.SMS
 // TestSMSNumber handles POST /sms/{id}/test.
 func (p *Pages) TestSMSNumber(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	number, _ := desk.ParsePhone(r.PathValue("id"))
-	result, err := p.formManager(r, who).TestSMSNumber(r.Context(), p.deps.SMS, number)
-	return p.finish(w, r, smsURL(number), result, err)
+	result, err := p.FormManager(r, who).TestSMSNumber(r.Context(), p.deps.SMS, number)
+	return p.Finish(w, r, smsURL(number), result, err)
 }
 
 // RemoveSMSNumber handles POST /sms/{id}/remove.
 func (p *Pages) RemoveSMSNumber(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	err := p.formManager(r, who).RemoveSMSNumber(r.Context(), r.PathValue("id"))
-	return p.finish(w, r, smsPath, "The number was removed.", err)
+	err := p.FormManager(r, who).RemoveSMSNumber(r.Context(), r.PathValue("id"))
+	return p.Finish(w, r, smsPath, "The number was removed.", err)
 }

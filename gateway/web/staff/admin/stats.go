@@ -39,9 +39,9 @@ type statsData struct {
 	Now       []departmentStatusRow
 	Published int
 	Drafts    int
-	Read      []*desk.FAQ  // most viewed published FAQs
-	NoResults *stats.Table // searches without a result
-	Feed      feedData     // state of the statistics feed
+	Read      []*desk.FAQ      // most viewed published FAQs
+	NoResults *stats.Table     // searches without a result
+	Feed      session.FeedLink // state of the statistics feed
 }
 
 // RatingsLink returns the URL of a search for the selected chats that match a rating filter.
@@ -58,10 +58,10 @@ type departmentStatusRow struct {
 
 // StatsPage handles GET /figures, the Statistics page, which viewers may also see.
 func (p *Pages) StatsPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	return p.showStats(w, r, who, feedData{})
+	return p.showStats(w, r, who, session.FeedLink{})
 }
 
-func (p *Pages) showStats(w http.ResponseWriter, r *http.Request, who *session.Identity, feed feedData) error {
+func (p *Pages) showStats(w http.ResponseWriter, r *http.Request, who *session.Identity, feed session.FeedLink) error {
 	query, filter, err := p.parseStatsForm(r, who.Actor)
 	if err != nil {
 		return err
@@ -82,7 +82,7 @@ func (p *Pages) showStats(w http.ResponseWriter, r *http.Request, who *session.I
 
 // readStats computes the page's figures and tables.
 func (p *Pages) readStats(r *http.Request, who *session.Identity, query statsQuery, f desk.StatsFilter) (*statsData, error) {
-	release, err := acquire(r, p.statsSem) // as in viewStats
+	release, err := p.AcquireStats(r) // as in ViewStats
 	if err != nil {
 		return nil, err
 	}

@@ -38,10 +38,10 @@ func (p *Pages) AnnualSummary(w http.ResponseWriter, r *http.Request, who *sessi
 	data.parseStart(form.Line(r.FormValue("month")), form.Line(r.FormValue("year")))
 	filter.Tag = "" // the summary has no such filter
 
-	err = p.viewStats(r, who.Actor, func(rd desk.Reader) error {
+	err = p.ViewStats(r, who.Actor, func(rd desk.Reader) error {
 		departments := statsDepartments(rd)
 		data.checkDepartment(departments)
-		data.Departments = departmentChoices(departments, data.Department)
+		data.Departments = form.DepartmentChoices(departments, data.Department)
 
 		report, err := stats.Read(r.Context(), rd, stats.Query{Period: data.Period, Filter: data.Period.Select(filter)})
 		if err == nil {

@@ -17,6 +17,7 @@ import (
 	"refdesk/gateway/format/sheet"
 	"refdesk/gateway/ops/stats"
 	"refdesk/gateway/web"
+	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 )
 
@@ -83,7 +84,7 @@ func (p *Pages) sendStats(
 	w http.ResponseWriter, r *http.Request, who *session.Identity, name string, query statsQuery, records [][]string,
 ) error {
 	p.RecordExport(r.Context(), who, "figures")
-	setDownloadHeaders(w, name+"-"+query.From+"-"+query.To+".csv", csvType)
+	session.SetDownloadHeaders(w, name+"-"+query.From+"-"+query.To+".csv", session.CSVType)
 	if _, err := fmt.Fprint(w, "\ufeff"); err != nil { // Excel needs the BOM to detect UTF-8
 		return err
 	}
@@ -95,7 +96,7 @@ func (p *Pages) sendQuestionRows(
 	w http.ResponseWriter, r *http.Request, who *session.Identity, query statsQuery, f desk.StatsFilter,
 ) error {
 	var records [][]string
-	err := p.viewStats(r, who.Actor, func(rd desk.Reader) (err error) {
+	err := p.ViewStats(r, who.Actor, func(rd desk.Reader) (err error) {
 		data := &statsData{statsQuery: query}
 		data.checkFilters(rd)
 		if data.Wrong != "" {
@@ -120,7 +121,7 @@ func (p *Pages) sendCombinedStats(
 		"Open for, median (h)", "Ratings", "Mean rating",
 	}}
 
-	err := p.viewStats(r, who.Actor, func(rd desk.Reader) error {
+	err := p.ViewStats(r, who.Actor, func(rd desk.Reader) error {
 		x := rd.Stats(f)
 		choices, err := choiceRecords(rd, x.Choices, len(records[0]))
 		records = slices.Concat(records,
@@ -152,7 +153,7 @@ func timeRecords(x *desk.Stats, period stats.Period) (records [][]string) {
 		records = append(records, tallyCells(by, name, cmp.Or(x.Periods[key], &desk.StatsTally{})))
 	}
 
-	for _, d := range weekdays() {
+	for _, d := range form.Weekdays() {
 		records = append(records, tallyCells("Weekday", d.String(), &x.Weekdays[d]))
 	}
 	for h := range x.Hours {

@@ -14,6 +14,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/format/sheet"
+	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 )
 
@@ -23,7 +24,7 @@ const defaultFeedDays = 365
 // SetStatsFeed handles POST /figures/address, which replaces or revokes the secret URL of the
 // statistics feed.
 func (p *Pages) SetStatsFeed(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	secret, hash := newFeedSecret(r)
+	secret, hash := session.NewFeedSecret(r)
 	setting := desk.Setting{Name: desk.StatsSetting, Value: string(hash)}
 	if _, err := p.Submit(r, who, &desk.SetSetting{Setting: setting}); err != nil {
 		return err
@@ -32,7 +33,7 @@ func (p *Pages) SetStatsFeed(w http.ResponseWriter, r *http.Request, who *sessio
 	if secret == "" {
 		return p.Done(w, r, "/figures", "The feed link was revoked and no longer works.")
 	}
-	return p.showStats(w, r, who, feedData{On: true, Address: p.URL() + "/figures/" + secret + "/days.csv"})
+	return p.showStats(w, r, who, session.FeedLink{On: true, Address: p.URL() + "/figures/" + secret + "/days.csv"})
 }
 
 // statsFeedFile defines one file of the statistics feed. Column names are snake_case and all
@@ -58,7 +59,7 @@ func statsFeedFiles() map[string]statsFeedFile {
 				return rd.EachChatStats(f, func(x desk.ChatStats) error {
 					date, clock := dateAndTime(x.Opened, f.Zone)
 					wait := secondsOrNil(x.Wait, x.HasWait())
-					return row(x.Chat, date, clock, x.Department, boolToInt(x.Missed), wait, nilIfZero(x.Score))
+					return row(x.Chat, date, clock, x.Department, form.BoolToInt(x.Missed), wait, nilIfZero(x.Score))
 				})
 			},
 		},
@@ -106,7 +107,7 @@ func readRecordedStats(rd desk.Reader, f desk.StatsFilter, row func(...any) erro
 	return rd.EachRecordedStats(f, func(q desk.QuestionStats) error {
 		date, clock := dateAndTime(q.At, f.Zone)
 		return row(q.ID, date, clock, q.Department, q.Channel, feedText(strings.Join(q.Tags, ", ")), feedText(q.Location),
-			feedTimeSpent[q.Spent], nilIfZero(uint64(q.ReadLevel)), boolToInt(q.Consultation), boolToInt(q.Directional && !q.Consultation))
+			feedTimeSpent[q.Spent], nilIfZero(uint64(q.ReadLevel)), form.BoolToInt(q.Consultation), form.BoolToInt(q.Directional && !q.Consultation))
 	})
 }
 
@@ -138,13 +139,6 @@ func nilIfZero(n uint64) any {
 	return n
 }
 
-func boolToInt(b bool) int {
-	if b {
-		return 1
-	}
-	return 0
-}
-
 // StatsFeed handles GET /figures/{token}/{file}, which serves anonymous statistics as CSV or
 // JSON.
 func (p *Pages) StatsFeed(w http.ResponseWriter, r *http.Request, _ *session.Identity) error {
@@ -152,7 +146,7 @@ func (p *Pages) StatsFeed(w http.ResponseWriter, r *http.Request, _ *session.Ide
 	if err != nil {
 		return err
 	}
-	if !validFeedToken(r, []byte(hash)) {
+	if !session.ValidFeedToken(r, []byte(hash)) {
 		return session.NotFound("This link no longer works. An admin can create a new one on the Statistics page.")
 	}
 
@@ -179,7 +173,7 @@ func (p *Pages) StatsFeed(w http.ResponseWriter, r *http.Request, _ *session.Ide
 	}
 
 	rows := [][]any{}
-	err = p.viewStats(r, p.Node(), func(rd desk.Reader) error {
+	err = p.ViewStats(r, p.Node(), func(rd desk.Reader) error {
 		return file.read(rd, filter, func(cells ...any) error {
 			rows = append(rows, cells)
 			return r.Context().Err()
@@ -194,7 +188,7 @@ func (p *Pages) StatsFeed(w http.ResponseWriter, r *http.Request, _ *session.Ide
 		return writeJSONRows(w, file.columns, rows)
 	}
 
-	w.Header().Set("Content-Type", csvType)
+	w.Header().Set("Content-Type", session.CSVType)
 	lines := [][]string{file.columns}
 	for _, cells := range rows {
 		line := make([]string, len(cells))

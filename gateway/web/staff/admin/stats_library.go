@@ -14,6 +14,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/gateway/format/sheet"
 	"refdesk/gateway/web/staff/session"
+	"refdesk/gateway/wording"
 )
 
 // libraryStatsRow counts the chats that a library and its partners answered for each other in a
@@ -41,7 +42,7 @@ func readLibraryStats(rd desk.Reader, f desk.StatsFilter) (out []libraryStatsRow
 		return nil
 	}
 
-	name := libraryNames(all)
+	name := wording.LibraryNames(all)
 	formatCounts := func(counts map[string]int) string {
 		var parts []string
 		for _, id := range slices.Sorted(maps.Keys(counts)) {
@@ -65,7 +66,7 @@ func (p *Pages) LibrariesFile(w http.ResponseWriter, r *http.Request, who *sessi
 	}
 
 	var found []libraryStatsRow
-	err = p.viewStats(r, who.Actor, func(rd desk.Reader) error {
+	err = p.ViewStats(r, who.Actor, func(rd desk.Reader) error {
 		found = readLibraryStats(rd, filter)
 		return nil
 	})
@@ -74,7 +75,7 @@ func (p *Pages) LibrariesFile(w http.ResponseWriter, r *http.Request, who *sessi
 	}
 
 	p.RecordExport(r.Context(), who, "figures of libraries")
-	setDownloadHeaders(w, "libraries-"+wanted.From+"-"+wanted.To+".csv", csvType)
+	session.SetDownloadHeaders(w, "libraries-"+wanted.From+"-"+wanted.To+".csv", session.CSVType)
 	rows := [][]string{{
 		"\ufeffMonth", "Library", "Chats", "Answered at home", "Answered by partners", "Not answered",
 		"Answered for partners", "Who answered", "For whom",

@@ -14,6 +14,7 @@ import (
 	"refdesk/gateway/ops/stats"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/staff/form"
+	"refdesk/gateway/wording"
 )
 
 // maxPeriodYears is the length of the longest period.
@@ -91,7 +92,7 @@ func (p *Pages) parseStatsForm(r *http.Request, actor desk.Actor) (statsQuery, d
 		Tag:        form.Line(q.Get("tag")),
 		Staff:      form.Line(q.Get("staff")),
 		Compare:    q.Get("compare"),
-		Zone:       zoneLabel(zone),
+		Zone:       wording.ZoneLabel(zone),
 		today:      stats.Date(now),
 	}
 
@@ -175,15 +176,4 @@ func (s *statsQuery) Link(path string, changes ...string) string {
 		}
 	}
 	return path + "?" + q.Encode()
-}
-
-// viewStats is like View, but runs one query at a time, because a long period can keep a core busy
-// for seconds.
-func (p *Pages) viewStats(r *http.Request, actor desk.Actor, read func(desk.Reader) error) error {
-	release, err := acquire(r, p.statsSem)
-	if err != nil {
-		return err
-	}
-	defer release()
-	return p.View(r.Context(), actor, read)
 }

@@ -30,7 +30,7 @@ func topicForms(report *stats.Report, who *session.Identity) (forms []topicForm)
 	for _, list := range report.Topics() {
 		omitted := max(0, len(list.Topics)-desk.MaxClassifiedTopics)
 		list.Topics = list.Topics[:len(list.Topics)-omitted]
-		mayChange := who.Role >= desk.RoleLead && managesDepartment(who, list.Department.ID)
+		mayChange := who.Role >= desk.RoleLead && who.Manages(list.Department.ID)
 		forms = append(forms, topicForm{list, mayChange, slices.ContainsFunc(list.Topics, pending), omitted})
 	}
 	return forms
@@ -42,7 +42,7 @@ func (*annualData) Number(n int) string { return wording.Number(n) }
 // ClassifyTopics handles POST /departments/{id}/topics, and returns to the annual summary. It applies
 // only the rows that the user changed, which keeps colleagues' changes to the others.
 func (p *Pages) ClassifyTopics(w http.ResponseWriter, r *http.Request, who *session.Identity, d *desk.Department) error {
-	if !managesDepartment(who, d.ID) {
+	if !who.Manages(d.ID) {
 		return &desk.Error{Code: desk.NotAllowed}
 	}
 
@@ -65,7 +65,7 @@ func (p *Pages) ClassifyTopics(w http.ResponseWriter, r *http.Request, who *sess
 	}
 	page := "/figures/annual?" + query.Encode()
 
-	_, err := p.formManager(r, who).SetDepartment(r.Context(), *d, nil)
+	_, err := p.FormManager(r, who).SetDepartment(r.Context(), *d, nil)
 	if invalid, ok := errors.AsType[*adminops.ValidationError](err); ok {
 		return p.NotDone(w, r, page, invalid.Text)
 	}

@@ -82,7 +82,7 @@ func (p *Pages) ScanPastChats(w http.ResponseWriter, r *http.Request, who *sessi
 	}
 
 	for _, scan := range scans {
-		if err := p.Manager(who.Actor).ScanPastChats(r.Context(), scan.Library); err != nil {
+		if err := p.AdminManager(who.Actor).ScanPastChats(r.Context(), scan.Library); err != nil {
 			return err
 		}
 	}

@@ -3,14 +3,11 @@
 package admin
 
 import (
-	"fmt"
 	"net/http"
-	"strings"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
-	"refdesk/gateway/wording"
 )
 
 // FAQSearch is the part of the node's search that the pages about FAQs use.
@@ -60,10 +57,10 @@ func (p *Pages) SetSynonyms(w http.ResponseWriter, r *http.Request, who *session
 	text := form.Text(r.PostFormValue("text"))
 	unpaired := p.deps.FAQSearch.Unpaired(text)
 	switch {
-	case p.isStaleForm(r, who, form.Fingerprint(stored)):
+	case p.IsStaleForm(r, who, form.Fingerprint(stored)):
 		err = form.Stale("the synonyms")
 	case len(unpaired) > 0:
-		err = form.Invalid(invalidSynonymsText(text, unpaired), "text").Err()
+		err = form.Invalid(form.InvalidSynonymsText(text, unpaired), "text").Err()
 	default:
 		_, err = p.Submit(r, who, &desk.SetSynonyms{Text: text})
 	}
@@ -74,21 +71,4 @@ func (p *Pages) SetSynonyms(w http.ResponseWriter, r *http.Request, who *session
 		}, desk.Invalid))
 	}
 	return p.Done(w, r, "/synonyms", "The synonyms were saved. Searches use them from now on.")
-}
-
-// maxReportedLines limits the invalid lines listed in an error message.
-const maxReportedLines = 3
-
-// invalidSynonymsText returns the error message for the given invalid lines of text.
-func invalidSynonymsText(text string, numbers []int) string {
-	lines := strings.Split(text, "\n")
-	var named []string
-	for _, n := range numbers[:min(len(numbers), maxReportedLines)] {
-		named = append(named, fmt.Sprintf("line %d (“%s”)", n, wording.Truncate(form.Line(lines[n-1]), 40)))
-	}
-
-	if more := len(numbers) - len(named); more > 0 {
-		named = append(named, fmt.Sprintf("%d more", more))
-	}
-	return "Nothing was saved yet. A line needs at least two words or phrases with an equals sign between them. Please check " + wording.List(named) + "."
 }

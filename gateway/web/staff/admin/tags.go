@@ -37,7 +37,7 @@ func (p *Pages) TagsPage(w http.ResponseWriter, r *http.Request, who *session.Id
 func (p *Pages) showTags(
 	w http.ResponseWriter, r *http.Request, who *session.Identity, d *desk.Department, typed adminops.TagRename, formErr error,
 ) error {
-	data := &tagsData{Department: d, MayChange: managesDepartment(who, d.ID), NewName: typed.Now}
+	data := &tagsData{Department: d, MayChange: who.Manages(d.ID), NewName: typed.Now}
 	for _, f := range slices.Backward(d.FormerTags) {
 		earlier := earlierTag{Name: f.Was, Current: d.CurrentTag(f.Was)}
 		if !strings.EqualFold(f.Now, earlier.Current) {
@@ -46,7 +46,7 @@ func (p *Pages) showTags(
 		data.Earlier = append(data.Earlier, earlier)
 	}
 
-	err := p.viewStats(r, who.Actor, func(rd desk.Reader) error {
+	err := p.ViewStats(r, who.Actor, func(rd desk.Reader) error {
 		switch {
 		case rd.IsPartner(d.ID):
 			return session.PageNotFound()
@@ -81,7 +81,7 @@ func tagChoices(d *desk.Department, used []string, selected string) []form.Choic
 
 // ChangeTags handles POST /departments/{id}/tags, which renames a tag or separates an earlier name.
 func (p *Pages) ChangeTags(w http.ResponseWriter, r *http.Request, who *session.Identity, d *desk.Department) error {
-	if !managesDepartment(who, d.ID) {
+	if !who.Manages(d.ID) {
 		return &desk.Error{Code: desk.NotAllowed}
 	}
 
@@ -89,9 +89,9 @@ func (p *Pages) ChangeTags(w http.ResponseWriter, r *http.Request, who *session.
 	var err error
 	rename := adminops.TagRename{Department: d.ID, Was: form.Field(r, desk.FieldTag), Now: form.Field(r, desk.FieldNewTag)}
 	if r.PostForm.Has("separate") {
-		message, err = p.formManager(r, who).SeparateTag(r.Context(), d.ID, r.PostFormValue("separate"))
+		message, err = p.FormManager(r, who).SeparateTag(r.Context(), d.ID, r.PostFormValue("separate"))
 	} else {
-		message, err = p.formManager(r, who).RenameTag(r.Context(), rename)
+		message, err = p.FormManager(r, who).RenameTag(r.Context(), rename)
 	}
 
 	if err != nil {

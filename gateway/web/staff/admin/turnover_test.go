@@ -73,6 +73,6 @@ func TestImportFreesAFullRota(t *testing.T) {
 		t.Fatalf("got %q, want advice to import the rota", got)
 	}
 
-	importRota(lena, "who,days,from,to\nana,mon-fri,9,13\n").AssertContains(t, http.StatusOK, "1 added")
+	stafftest.ImportRota(lena, "who,days,from,to\nana,mon-fri,9,13\n").AssertContains(t, http.StatusOK, "1 added")
 	lena.PostAndFollow("/rota/reference", append(shift, "2")...).AssertContains(t, http.StatusOK, "Shift saved")
 }

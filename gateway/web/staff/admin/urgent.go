@@ -13,10 +13,8 @@ import (
 	"refdesk/gateway/console"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
+	"refdesk/gateway/wording"
 )
-
-// proposedHelpline is a suggestion that works in any country. Local numbers are preferable.
-const proposedHelpline = "In danger, or thinking of ending your life? Call your emergency number now, or find someone to talk to at https://findahelpline.com"
 
 type urgentRow struct {
 	*desk.UrgentChat
@@ -40,7 +38,7 @@ type urgentData struct {
 // UrgentPage handles GET /urgent. It lists the safeguarding contacts and, for those contacts, the
 // urgent chats.
 func (p *Pages) UrgentPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	data := urgentData{Proposal: proposedHelpline}
+	data := urgentData{Proposal: wording.ProposedHelpline}
 	page := session.Page{Title: "Calls for help", Section: "/urgent", Data: &data}
 	return p.Show(w, r, who, "urgent", page, func(rd desk.Reader) (err error) {
 		data.Settles = rd.CanResolveUrgent()
@@ -52,7 +50,7 @@ func (p *Pages) UrgentPage(w http.ResponseWriter, r *http.Request, who *session.
 		if who.Admin() {
 			chosen := strings.Fields(rd.Setting(desk.UrgentContactsSetting))
 			people := session.ReadColleagues(rd, "", 0, chosen...)
-			data.Contacts = contactChoices(people, chosen)
+			data.Contacts = session.ContactChoices(people, chosen)
 			data.More = people.More
 		}
 
@@ -118,5 +116,5 @@ func (p *Pages) SetUrgentContacts(w http.ResponseWriter, r *http.Request, who *s
 		return p.NothingChanged(w, r, "/urgent", err)
 	}
 	s, _ := desk.SettingNamed(desk.UrgentContactsSetting)
-	return p.setSetting(w, r, who, s, strings.Join(append(accounts, other), " "))
+	return p.SaveSetting(w, r, who, s, strings.Join(append(accounts, other), " "))
 }

@@ -73,7 +73,7 @@ func (p *Pages) showWebhooks(
 	return p.Show(w, r, who, "webhooks", page, func(rd desk.Reader) error {
 		views := rd.DepartmentNames()
 		name := session.DepartmentNames(views)
-		data.Departments = departmentChoices(views, data.Typed.Department)
+		data.Departments = form.DepartmentChoices(views, data.Typed.Department)
 		for _, x := range rd.Webhooks() {
 			data.Rows = append(data.Rows, p.webhookRow(x, name))
 		}
@@ -143,7 +143,7 @@ func (p *Pages) AddWebhook(w http.ResponseWriter, r *http.Request, who *session.
 		x.Types = append(x.Types, desk.WebhookType(t))
 	}
 
-	id, secret, err := p.formManager(r, who).AddWebhook(r.Context(), p.deps.Webhooks, x)
+	id, secret, err := p.FormManager(r, who).AddWebhook(r.Context(), p.deps.Webhooks, x)
 	switch {
 	case err != nil:
 		return p.showWebhooks(w, r, who, webhooksData{Typed: x}, err)
@@ -179,6 +179,6 @@ func (p *Pages) TestWebhook(w http.ResponseWriter, r *http.Request, who *session
 // RemoveWebhook handles POST /webhooks/{id}/remove.
 func (p *Pages) RemoveWebhook(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	id := r.PathValue("id")
-	err := p.formManager(r, who).RemoveWebhook(r.Context(), id)
-	return p.finish(w, r, webhooksPath, "The webhook "+id+" was removed.", err)
+	err := p.FormManager(r, who).RemoveWebhook(r.Context(), id)
+	return p.Finish(w, r, webhooksPath, "The webhook "+id+" was removed.", err)
 }

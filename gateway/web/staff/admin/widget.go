@@ -81,9 +81,9 @@ func (data *widgetData) load(rd desk.Reader, department string) {
 
 	all := rd.HomeDepartments()
 	if !slices.ContainsFunc(all, func(d desk.DepartmentView) bool { return d.ID == department }) {
-		department = defaultOrFirstDepartment(all)
+		department = form.DefaultOrFirstDepartment(all)
 	}
-	data.Departments = departmentChoices(all, department)
+	data.Departments = form.DepartmentChoices(all, department)
 	data.CanSave = rd.CanSetWidget(department)
 
 	data.Widget = rd.Widget(department)

@@ -12,6 +12,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/locale"
+	"refdesk/gateway/web/staff/form"
 )
 
 // embedCodes holds the HTML that a library pastes into its website.
@@ -56,7 +57,7 @@ func attributeEmbedCodes(baseURL string, w desk.Widget) embedCodes {
 		{"side", side, "right"},
 		{"offset", strconv.FormatUint(w.Offset, 10), strconv.Itoa(desk.DefaultWidgetOffset)},
 		language,
-		{"invite", formatNonZero(w.Invite), ""},
+		{"invite", form.FormatNonZero(w.Invite), ""},
 		{"invite-text", w.InviteText, ""},
 	}...)
 

@@ -9,19 +9,12 @@ import (
 	"strings"
 	"testing"
 
-	"refdesk/gateway/web/staff"
 	"refdesk/gateway/web/staff/internal/stafftest"
-	"refdesk/gateway/web/staff/session"
 )
-
-// onSite is a library whose desk patrons reach at an address of its own.
-func onSite(t *testing.T) *stafftest.Library {
-	return stafftest.NewLibrary(t, func(_ *session.Config, d *staff.Deps) { d.Admin.ChatURL = "https://chat.desk.example" })
-}
 
 // Lena leads Reference, so she cannot save Digital Learning's widget.
 func TestWidgetCodeWithAttributes(t *testing.T) {
-	l := onSite(t)
+	l := stafftest.NewLibraryWithChatURL(t)
 	for query, want := range map[string]string{
 		"":                             `async`,
 		"&side=left":                   `data-side="left" async`,
@@ -57,14 +50,14 @@ func assertSavedCodes(t *testing.T, p stafftest.Page, status int) {
 }
 
 func TestWidgetCode(t *testing.T) {
-	lena := onSite(t).As("lena")
+	lena := stafftest.NewLibraryWithChatURL(t).As("lena")
 	for _, query := range []string{"", "?color=%23FFCC00&language=fr&side=left", "?department=", "?department=%22%3E%3Cb%3E"} {
 		assertSavedCodes(t, lena.Get("/widget"+query), http.StatusOK)
 	}
 }
 
 func TestWidgetLeadsToTexts(t *testing.T) {
-	lena := onSite(t).As("lena")
+	lena := stafftest.NewLibraryWithChatURL(t).As("lena")
 	lena.Get("/settings?q=chat+title").AssertContains(t, http.StatusOK, "Appearance, embed code")
 
 	path, field, _ := strings.Cut(lena.Get("/widget").LinkTo("greeting and other texts for patrons"), "#")
@@ -74,7 +67,7 @@ func TestWidgetLeadsToTexts(t *testing.T) {
 }
 
 func TestSaveWidget(t *testing.T) {
-	l := onSite(t)
+	l := stafftest.NewLibraryWithChatURL(t)
 	lena := l.As("lena")
 	lena.SaveAndFollow("/widget?department=reference", "text", ` Ask  us `, "color", "#7A1F3D", "invite", "30").
 		AssertContains(t, http.StatusOK, "Saved.")
@@ -104,7 +97,7 @@ func TestSaveWidget(t *testing.T) {
 }
 
 func TestWidgetLogo(t *testing.T) {
-	lena := onSite(t).As("lena")
+	lena := stafftest.NewLibraryWithChatURL(t).As("lena")
 	upload := func(content string) stafftest.Page {
 		return lena.Upload("/widget", "", "logo.gif", content, lena.Fill(lena.Get("/widget?department=reference"), "/widget")...)
 	}
@@ -126,7 +119,7 @@ func TestWidgetLogo(t *testing.T) {
 
 // Leads manage the websites that may embed the widget. Their input is normalised to an origin.
 func TestWebsites(t *testing.T) {
-	l := onSite(t)
+	l := stafftest.NewLibraryWithChatURL(t)
 	lena := l.As("lena")
 	lena.Get("/widget").AssertContains(t, http.StatusOK, "No website is listed yet")
 	lena.Post("/widget/sites", "site", "null").AssertContains(t, http.StatusUnprocessableEntity, "Enter a website such as")
@@ -154,7 +147,7 @@ func TestWebsites(t *testing.T) {
 
 // The embed codes below the list of websites stay those of the chosen department.
 func TestWebsitesKeepDepartment(t *testing.T) {
-	lena := onSite(t).As("lena")
+	lena := stafftest.NewLibraryWithChatURL(t).As("lena")
 	for _, action := range []string{"site", "remove"} {
 		p := lena.PostAndFollow("/widget/sites", action, "https://www.library.example", "department", "digital")
 		p.AssertContains(t, http.StatusOK, `widget.js" data-department="digital" async`)
@@ -169,7 +162,7 @@ func TestWebsitesKeepDepartment(t *testing.T) {
 
 // The Widget page lists each rejected origin once, and omits the null origin.
 func TestWidgetRefused(t *testing.T) {
-	l := onSite(t)
+	l := stafftest.NewLibraryWithChatURL(t)
 	if p := l.As("rosa").Get("/widget"); strings.Contains(p.Body, "aren’t listed") {
 		t.Error("the page reports unlisted websites before any was refused")
 	}
@@ -186,7 +179,7 @@ func TestWidgetRefused(t *testing.T) {
 }
 
 func TestBrowserWidget(t *testing.T) {
-	l := onSite(t)
+	l := stafftest.NewLibraryWithChatURL(t)
 	b := l.Browse(t)
 	b.SignIn("lena")
 	b.Open("/widget?department=digital") // which she cannot save
@@ -228,7 +221,7 @@ func TestBrowserWidget(t *testing.T) {
 }
 
 func TestPagesColor(t *testing.T) {
-	l := onSite(t)
+	l := stafftest.NewLibraryWithChatURL(t)
 	rosa := l.As("rosa")
 	if p := l.As("lena").Get("/widget"); strings.Contains(p.Body, "/settings/pages.color") {
 		t.Error("a lead is offered an admin-only setting")
@@ -244,7 +237,7 @@ func TestPagesColor(t *testing.T) {
 
 // The URL parameters to keep can be entered as a list of names or as a pasted query string.
 func TestPageParameters(t *testing.T) {
-	l := onSite(t)
+	l := stafftest.NewLibraryWithChatURL(t)
 	rosa := l.As("rosa")
 	if p := l.As("lena").Get("/widget"); strings.Contains(p.Body, "/settings/pages.parameters") {
 		t.Error("a lead is offered an admin-only setting")

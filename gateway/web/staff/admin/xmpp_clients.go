@@ -8,6 +8,9 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"refdesk/gateway/ops/adminops"
+	"refdesk/gateway/wording"
 )
 
 // xmppClient is an XMPP client with instructions for setting it up.
@@ -28,7 +31,7 @@ func (c xmppClient) Steps(s xmppSettings) []string {
 	directMode := ", direct TLS off"
 	if s.TLS != 0 {
 		directMode = ", direct TLS on"
-		direct = either(s.Port != 0, "Or: ", "Server: ") + s.server(true) + ", direct TLS.\n"
+		direct = wording.Either(s.Port != 0, "Or: ", "Server: ") + s.server(true) + ", direct TLS.\n"
 	}
 
 	placeholders := strings.NewReplacer(
@@ -50,15 +53,12 @@ func (c xmppClient) Steps(s xmppSettings) []string {
 
 // xmppSettings holds the connection settings for one account.
 type xmppSettings struct {
-	Connect
+	adminops.Connect
 	Account string
 }
 
 // Address returns the account's bare JID, such as ana@desk.example.
 func (s xmppSettings) Address() string { return s.Account + "@" + s.Domain }
-
-// Off reports whether the built-in XMPP server listens on no port.
-func (s xmppSettings) Off() bool { return s.Port == 0 && s.TLS == 0 }
 
 // server formats the host with the direct TLS port, if requested and available, or else the
 // STARTTLS port.
@@ -125,19 +125,4 @@ func xmppClientByID(id string) xmppClient {
 
 func (p *Pages) xmppSettings(account string) xmppSettings {
 	return xmppSettings{p.deps.Connect, account}
-}
-
-// Connect holds the connection settings for XMPP clients.
-type Connect struct {
-	Domain string // XMPP domain of the accounts: "desk.example"
-	Bot    string // JID of the bot: "desk@chat.desk.example"
-	Host   string // server host name; "" if clients discover it through DNS
-	Port   int    // port for STARTTLS
-	TLS    int    // port for direct TLS; 0 if there is none
-	CA     string // instructions for trusting a private CA, if one is used
-
-	Library string // domain of the library's own XMPP server, if any
-
-	Listen    string // the addresses that the XMPP server listens on, as a phrase; "" if it is off
-	LocalOnly bool   // the XMPP ports cannot be reached from the staff's machines
 }

@@ -111,3 +111,19 @@ func findColleague(rd desk.Reader, typed, errField string) (account string, err 
 	}
 	return "", form.Invalid(fmt.Sprintf("More than one colleague is called “%s”: %s. Please enter a username.", typed, strings.Join(names, ", ")), errField).Err()
 }
+
+// ColleaguesOf returns a library's staff, sorted by account.
+func ColleaguesOf(rd desk.Reader, l *desk.Library) []*desk.Staff {
+	return slices.DeleteFunc(rd.StaffList(), func(p *desk.Staff) bool { return !l.Employs(p) })
+}
+
+// ContactChoices returns the options for safeguarding contacts. It marks viewers, who are only notified.
+func ContactChoices(people Colleagues, chosen []string) []form.Choice {
+	choices := people.Choices(chosen...)
+	for i, p := range people.People {
+		if p.Role == desk.RoleViewer {
+			choices[i].Name += " (viewer: can’t open chats)"
+		}
+	}
+	return choices
+}

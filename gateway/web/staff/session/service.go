@@ -60,8 +60,13 @@ type Service struct {
 	Directory func() string
 	// Problems returns the desk's health problems without blocking. It may be nil.
 	Problems func() []string
+	// Mailer sends invitations and other email to staff. If it is nil, pages show the link instead.
+	Mailer adminops.Mailer
+	// MailStatus reports whether email to staff can be sent. If it is nil, it can.
+	MailStatus func(context.Context) (adminops.MailStatus, error)
 
-	csrf *http.CrossOriginProtection
+	csrf     *http.CrossOriginProtection
+	statsSem chan struct{} // allows one statistics query at a time
 }
 
 // New creates a Service, applying defaults to unset Config fields.
@@ -78,6 +83,7 @@ func New(cfg Config, frame *web.Server, store desk.Store, accounts *auth.Service
 		Accounts: accounts,
 		Log:      frame.Log(),
 		csrf:     http.NewCrossOriginProtection(),
+		statsSem: make(chan struct{}, 1),
 	}
 
 	s.csrf.SetDenyHandler(http.HandlerFunc(s.rejectCrossOrigin))

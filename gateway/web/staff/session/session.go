@@ -238,3 +238,16 @@ func (s *Service) forgetSession(w http.ResponseWriter, r *http.Request, text str
 	}
 	return s.Done(w, r, "/sign-in", text)
 }
+
+// Manages reports whether the user is an admin or a lead of the department.
+func (who *Identity) Manages(department string) bool {
+	return who.Admin() || (who.Lead() && who.Serves(department))
+}
+
+// SavedReplyOwner returns the owner of the saved reply in a form: the user, or "" if it is shared.
+func SavedReplyOwner(r *http.Request, who *Identity) string {
+	if r.FormValue("shared") != "" {
+		return ""
+	}
+	return who.Account
+}

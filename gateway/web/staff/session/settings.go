@@ -140,3 +140,6 @@ func (link settingsLink) matches(query string) bool {
 		return !strings.Contains(sheet.Key(text), sheet.Key(word))
 	})
 }
+
+// APIKeysPath is the path of the API keys page.
+const APIKeysPath = "/api-keys"

@@ -116,7 +116,7 @@ func TestTwoFactorRequiredForAdmins(t *testing.T) {
 // with one code in a known browser, or two consecutive codes elsewhere.
 func TestGuessedCodes(t *testing.T) {
 	told := make(notices, 1)
-	l := stafftest.NewLibrary(t, func(_ *session.Config, d *staff.Deps) { d.Admin.Mailer = told })
+	l := stafftest.NewLibrary(t, func(_ *session.Config, d *staff.Deps) { d.Mailer = told })
 	l.DoAsAdmin(&desk.SetStaff{Staff: desk.Staff{
 		Account:    "ana",
 		Name:       "Ana Lima",

@@ -104,3 +104,19 @@ func (l *Library) OpenMissedChat(patron, name, question string) uint64 {
 
 	return n
 }
+
+// AskNorth opens a chat with the northern library.
+func AskNorth(l *Library) uint64 {
+	l.T.Helper()
+	result, err := l.Store.Do(l.T.Context(), desk.Request{Actor: desk.PatronActor("p1"), Command: &desk.OpenChat{
+		ID:         "p1",
+		Department: "north",
+		Question:   "What are the fees?",
+		Node:       "n0",
+	}})
+	if err != nil {
+		l.T.Fatal(err)
+	}
+
+	return result.Chat
+}

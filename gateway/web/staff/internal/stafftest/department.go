@@ -3,6 +3,8 @@
 package stafftest
 
 import (
+	"net/http"
+
 	"refdesk/cluster/desk"
 )
 
@@ -103,3 +105,12 @@ func (f *DepartmentData) AuditCount(account string) int {
 
 // ReferenceFields is the path of the reference department's custom fields.
 const ReferenceFields = "/departments/reference/fields"
+
+// ImportRota replaces the rota with a CSV table, and returns the resulting page.
+func ImportRota(v *Visitor, table string) Page {
+	p := v.Upload("/rota/reference/import", "", "rota.csv", table)
+	if p.Status == http.StatusSeeOther {
+		return v.Get(p.Location())
+	}
+	return p
+}

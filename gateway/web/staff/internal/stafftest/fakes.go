@@ -12,8 +12,8 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
 	"refdesk/gateway/notify/push"
+	"refdesk/gateway/ops/adminops"
 	"refdesk/gateway/web/staff"
-	"refdesk/gateway/web/staff/admin"
 	"refdesk/gateway/web/staff/session"
 )
 
@@ -31,7 +31,9 @@ func (d DeviceStore) Devices(ctx context.Context, account string) (found []*desk
 // noNodes is a fake Cluster with an empty status.
 type noNodes struct{}
 
-func (noNodes) Nodes(context.Context) (admin.ClusterStatus, error) { return admin.ClusterStatus{}, nil }
+func (noNodes) Nodes(context.Context) (adminops.ClusterStatus, error) {
+	return adminops.ClusterStatus{}, nil
+}
 
 func (noNodes) LogHolds(context.Context, ...string) (bool, error) { return false, nil }
 
@@ -96,21 +98,21 @@ func (ThreeNodes) LogHolds(_ context.Context, words ...string) (bool, error) {
 	return slices.Contains(words, "grace@patron.example"), nil
 }
 
-func (ThreeNodes) Nodes(context.Context) (admin.ClusterStatus, error) {
-	return admin.ClusterStatus{
+func (ThreeNodes) Nodes(context.Context) (adminops.ClusterStatus, error) {
+	return adminops.ClusterStatus{
 		Here:    "n0",
 		Leader:  "n1",
 		Term:    7,
 		Level:   1,
 		Quorum:  true,
 		Summary: "2 of 3 voters are up.",
-		Problems: []admin.Problem{
-			{Topic: admin.TopicCertificate, Text: CertificateWarning},
+		Problems: []adminops.Problem{
+			{Topic: adminops.TopicCertificate, Text: CertificateWarning},
 			{Text: "n2 doesn't answer (since 11:05). See whether its machine is on."},
 		},
 		BackedUp: true,
 		Backup:   "The last backup is from 2 March 2026, 02:30: 1.2 GB on n0, in /backups/nightly-2026-03-02-023000.",
-		Nodes: []admin.NodeRow{
+		Nodes: []adminops.NodeRow{
 			{ID: "n0", Address: "192.0.2.1:7400", Voter: true, Up: true, Lag: 1, Level: 1, DiskFree: 12_340_000_000},
 			{ID: "n1", Address: "192.0.2.2:7400", Voter: true, Leader: true, Up: true, Level: 1},
 			{ID: "n2", Address: "192.0.2.3:7400", Voter: true, Silent: 3 * time.Hour, Lag: 1234, Level: 1},

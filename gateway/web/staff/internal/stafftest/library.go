@@ -14,6 +14,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
 	"refdesk/gateway/auth"
+	"refdesk/gateway/ops/adminops"
 	"refdesk/gateway/ops/directory"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/files"
@@ -118,8 +119,8 @@ func LibraryAtLevel(t testing.TB, store *desktest.Store, level uint64, edit ...f
 	}
 
 	deps := staff.Deps{Frame: l.Frame, Store: l.Store, Accounts: accounts}
-	deps.Tickets.Replier, deps.Admin.Mailer = (*fakeMailer)(l), (*fakeMailer)(l)
-	deps.Admin.Connect = admin.Connect{
+	deps.Tickets.Replier, deps.Mailer = (*fakeMailer)(l), (*fakeMailer)(l)
+	deps.Admin.Connect = adminops.Connect{
 		Domain: "desk.example",
 		Bot:    "desk@chat.desk.example",
 		Host:   "xmpp.desk.example",
@@ -198,7 +199,7 @@ func (l *Library) Read(f func(desk.Reader) error) {
 
 // Invite emails a one-time link and returns it.
 func (l *Library) Invite(by desk.Actor, account string, kind desk.OneTimeLinkKind) (string, error) {
-	x, err := l.Admin.Manager(by).Invite(l.T.Context(), account, kind, true)
+	x, err := l.Service.AdminManager(by).Invite(l.T.Context(), account, kind, true)
 	return x.Link, err
 }
 
@@ -256,4 +257,20 @@ func NewAccountService(t testing.TB, l *Library) *auth.Service {
 		t.Fatal(err)
 	}
 	return s
+}
+
+// ReadFAQ returns the stored FAQ with the given slug.
+func ReadFAQ(l *Library, slug string) *desk.FAQ {
+	l.T.Helper()
+	var q *desk.FAQ
+	l.Read(func(rd desk.Reader) (err error) {
+		q, err = rd.FAQ(slug)
+		return err
+	})
+	return q
+}
+
+// NewLibraryWithChatURL is like NewLibrary, with a separate URL for the patron pages.
+func NewLibraryWithChatURL(t *testing.T) *Library {
+	return NewLibrary(t, func(_ *session.Config, d *staff.Deps) { d.Admin.ChatURL = "https://chat.desk.example" })
 }

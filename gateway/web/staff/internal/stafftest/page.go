@@ -149,3 +149,13 @@ func (p Page) InOrder(t *testing.T, words ...string) {
 		}
 	}
 }
+
+// AssertBodyLacks fails the test if the page's HTML contains any of the texts.
+func AssertBodyLacks(t *testing.T, page Page, texts ...string) {
+	t.Helper()
+	for _, text := range texts {
+		if strings.Contains(page.Body, text) {
+			t.Errorf("got %q in %s, want it left out", text, page.Text())
+		}
+	}
+}

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package admin
+package form
 
 import (
 	"refdesk/gateway/format/sheet"
-	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/wording"
 )
 
@@ -12,7 +11,7 @@ import (
 type doubtChoice struct {
 	Key, Cause string
 	Open       bool
-	Choices    []form.Choice
+	Choices    []Choice
 }
 
 func newDoubtChoice(d sheet.OpenQuestion) doubtChoice {
@@ -25,14 +24,14 @@ func newDoubtChoice(d sheet.OpenQuestion) doubtChoice {
 		Key:     sheet.AnswerKey(d.ID),
 		Cause:   wording.Capitalize(d.Cause),
 		Open:    d.Choice == "",
-		Choices: form.Choices(d.Choice, options...),
+		Choices: Choices(d.Choice, options...),
 	}
 }
 
-// requireAnswers returns a validation error while a doubt about the file is open.
-func requireAnswers(report *sheet.Report) error {
+// RequireAnswers returns a validation error while a doubt about the file is open.
+func RequireAnswers(report *sheet.Report) error {
 	if len(report.OpenDoubts()) == 0 {
 		return nil
 	}
-	return form.Invalid("Nothing was imported. Please choose an answer first.", "file").Err()
+	return Invalid("Nothing was imported. Please choose an answer first.", "file").Err()
 }

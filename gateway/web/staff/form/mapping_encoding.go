@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package admin
+package form
 
 import (
 	"errors"
@@ -9,14 +9,13 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/format/sheet"
-	"refdesk/gateway/web/staff/form"
 )
 
 // encodingChoice is the template data for choosing the encoding of a file that is not UTF-8.
 type encodingChoice struct {
 	*sheet.EncodingQuestion
 	Key     string
-	Choices []form.Choice
+	Choices []Choice
 }
 
 // newEncodingChoice returns nil if q is nil.
@@ -32,11 +31,11 @@ func newEncodingChoice(q *sheet.EncodingQuestion) *encodingChoice {
 	for _, o := range sheet.Encodings() {
 		options = append(options, o.ID, o.Label)
 	}
-	return &encodingChoice{q, sheet.EncodingKey, form.Choices(q.Choice, options...)}
+	return &encodingChoice{q, sheet.EncodingKey, Choices(q.Choice, options...)}
 }
 
-// withPresetEncoding adds the default encoding to the choices, if err says that the file needs one.
-func withPresetEncoding(choices []desk.FieldValue, err error) (_ []desk.FieldValue, added bool) {
+// WithPresetEncoding adds the default encoding to the choices, if err says that the file needs one.
+func WithPresetEncoding(choices []desk.FieldValue, err error) (_ []desk.FieldValue, added bool) {
 	refusal, ok := errors.AsType[*sheet.EncodingError](err)
 	if !ok || refusal.Default == "" || sheet.OverridesFrom(choices).Encoding() != "" {
 		return choices, false
@@ -44,18 +43,18 @@ func withPresetEncoding(choices []desk.FieldValue, err error) (_ []desk.FieldVal
 	return append(slices.Clip(choices), desk.FieldValue{Name: sheet.EncodingKey, Value: refusal.Default}), true
 }
 
-// offerEncodings makes the page show the list of encodings if err is about them.
-func offerEncodings(report *sheet.Report, err error) {
+// OfferEncodings makes the page show the list of encodings if err is about them.
+func OfferEncodings(report *sheet.Report, err error) {
 	if refusal, ok := errors.AsType[*sheet.EncodingError](err); ok {
 		report.EncodingQuestion = &refusal.EncodingQuestion
 	}
 }
 
-// requireEncoding returns a validation error if an upload was read in a preset encoding that the user has
+// RequireEncoding returns a validation error if an upload was read in a preset encoding that the user has
 // not seen yet.
-func requireEncoding(r *http.Request, report *sheet.Report) error {
+func RequireEncoding(r *http.Request, report *sheet.Report) error {
 	if report.EncodingQuestion == nil || r.PostFormValue(sheet.EncodingKey) != "" {
 		return nil
 	}
-	return form.Invalid("Nothing was imported. Please check the encoding first.", "file").Err()
+	return Invalid("Nothing was imported. Please check the encoding first.", "file").Err()
 }
