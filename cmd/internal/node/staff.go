@@ -20,7 +20,6 @@ import (
 	"refdesk/gateway/notify/push"
 	"refdesk/gateway/ops/adminops"
 	"refdesk/gateway/web/staff"
-	"refdesk/gateway/web/staff/admin"
 	"refdesk/gateway/web/staff/board"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/web/staff/tickets"
@@ -80,7 +79,7 @@ func (n *Node) newPages(accounts *auth.Service) (*staff.Pages, error) {
 		APIFiles:   mailadapter.Mailer{Bridge: n.mail},
 		Board:      board.Deps{Events: n.events, Hints: n.hub, Files: n.files},
 		Tickets:    tickets.Deps{Originals: &mailadapter.Originals{Blobs: n.store.Files}, Searcher: n.search},
-		Admin: admin.Deps{
+		Admin: staff.AdminDeps{
 			Connect:   n.xmppClientSettings(),
 			ChatURL:   n.cfg.HTTP.PublicURL,
 			Captured:  n.mail.Captured,

@@ -5,8 +5,11 @@ package staff
 import (
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/files"
-	"refdesk/gateway/web/staff/admin"
 	"refdesk/gateway/web/staff/board"
+	"refdesk/gateway/web/staff/departments"
+	"refdesk/gateway/web/staff/faqs"
+	"refdesk/gateway/web/staff/imports"
+	"refdesk/gateway/web/staff/rotas"
 	"refdesk/gateway/web/staff/tickets"
 )
 
@@ -30,18 +33,18 @@ func (p *Pages) mount() {
 
 // uploadLimits returns the body limits of the paths to which staff post files.
 func uploadLimits() map[string]web.BodyLimit {
-	rotaFile := web.UploadBody(admin.MaxRotaFile, admin.MaxRotaFile)
+	rotaFile := web.UploadBody(rotas.MaxRotaFile, rotas.MaxRotaFile)
 	limits := map[string]web.BodyLimit{
 		board.FilesPath:      files.Body,
 		tickets.NewFilesPath: files.Body,
 		tickets.FilesPath:    files.Body,
-		admin.PicturesPath:   files.Body,
-		"/widget":            admin.WidgetBody,
+		faqs.PicturesPath:    files.Body,
+		"/widget":            departments.WidgetBody,
 		"/rota/{id}/import":  rotaFile,
 		"/rota/{id}/preview": rotaFile,
 	}
 
-	for _, kind := range admin.ImportKinds() {
+	for _, kind := range imports.ImportKinds() {
 		limits[kind.Path] = web.UploadBody(kind.MaxForm()-web.MaxBody, kind.MaxForm())
 	}
 	return limits

@@ -9,8 +9,9 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/gateway/limit"
 	"refdesk/gateway/web"
-	"refdesk/gateway/web/staff/admin"
 	"refdesk/gateway/web/staff/board"
+	"refdesk/gateway/web/staff/faqs"
+	"refdesk/gateway/web/staff/imports"
 	"refdesk/gateway/web/staff/manual"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/web/staff/team"
@@ -43,12 +44,11 @@ type publicRoute struct {
 	rate *limit.Buckets // requests per network
 }
 
-// publicRoutes lists the pages that need no sign-in. Package account throttles sign-in attempts
+// publicRoutes lists the pages that need no sign-in. Package auth throttles sign-in attempts
 // further, in a way that spares known browsers.
 func (p *Pages) publicRoutes() []publicRoute {
 	form := session.ParsedForm
 	s := p.service
-	a := p.admin
 	b := p.board
 
 	return []publicRoute{
@@ -58,17 +58,17 @@ func (p *Pages) publicRoutes() []publicRoute {
 		{Route{get, "/sign-in/provider", anybody, s.StartProviderSignIn}, web.SmallBody, web.PageRate()},
 		{Route{get, session.CallbackPath, anybody, s.FinishProviderSignIn}, web.SmallBody, web.PageRate()},
 		{Route{post, "/sign-out", anybody, b.SignOut}, web.SmallBody, web.HighRate()},
-		{Route{get, "/forgot", anybody, a.ForgotPage}, web.SmallBody, web.PageRate()},
-		{Route{post, "/forgot", anybody, form(a.AskForLink)}, web.SmallBody, web.PageRate()},
-		{Route{get, "/link/{token}", anybody, a.OneTimeLinkPage}, web.SmallBody, web.PageRate()},
-		{Route{post, "/link/{token}", anybody, form(a.RedeemOneTimeLink)}, web.SmallBody, web.PageRate()},
+		{Route{get, "/forgot", anybody, p.account.ForgotPage}, web.SmallBody, web.PageRate()},
+		{Route{post, "/forgot", anybody, form(p.account.AskForLink)}, web.SmallBody, web.PageRate()},
+		{Route{get, "/link/{token}", anybody, p.account.OneTimeLinkPage}, web.SmallBody, web.PageRate()},
+		{Route{post, "/link/{token}", anybody, form(p.account.RedeemOneTimeLink)}, web.SmallBody, web.PageRate()},
 		{Route{get, session.WaitLinkPath + "{token}", anybody, s.SignInByLink}, web.SmallBody, web.PageRate()},
-		{Route{get, "/link/provider/{token}", anybody, a.AcceptAtProvider}, web.SmallBody, web.PageRate()},
-		{Route{get, "/link/not-me/{token}", anybody, a.Disown}, web.SmallBody, web.PageRate()},
-		{Route{post, "/link/not-me/{token}", anybody, a.Disown}, web.SmallBody, web.PageRate()},
-		{Route{get, "/faq", anybody, a.RedirectToHelpCentre}, web.SmallBody, web.PageRate()},
-		{Route{get, "/figures/{token}/{file}", anybody, a.StatsFeed}, web.SmallBody, web.LowRate()},
-		{Route{get, "/calendar/{account}/{token}/shifts.ics", anybody, a.Feed}, web.SmallBody, web.PageRate()},
+		{Route{get, "/link/provider/{token}", anybody, p.account.AcceptAtProvider}, web.SmallBody, web.PageRate()},
+		{Route{get, "/link/not-me/{token}", anybody, p.account.Disown}, web.SmallBody, web.PageRate()},
+		{Route{post, "/link/not-me/{token}", anybody, p.account.Disown}, web.SmallBody, web.PageRate()},
+		{Route{get, "/faq", anybody, p.faqs.RedirectToHelpCentre}, web.SmallBody, web.PageRate()},
+		{Route{get, "/figures/{token}/{file}", anybody, p.stats.StatsFeed}, web.SmallBody, web.LowRate()},
+		{Route{get, "/calendar/{account}/{token}/shifts.ics", anybody, p.rotas.Feed}, web.SmallBody, web.PageRate()},
 	}
 }
 
@@ -82,7 +82,6 @@ func (p *Pages) accountRoutes() []Route {
 	form := session.ParsedForm
 	complete := session.Complete
 	s := p.service
-	a := p.admin
 	b := p.board
 
 	return []Route{
@@ -101,28 +100,28 @@ func (p *Pages) accountRoutes() []Route {
 		{post, team.Path, viewer, form(team.New(s).Send)},
 
 		// The user's own account
-		{get, "/welcome", viewer, a.WelcomePage},
-		{get, "/devices", viewer, a.DevicesPage},
-		{post, "/devices", viewer, s.RequireReauth(a.AddDevice)},
-		{post, "/devices/revoke", viewer, form(a.RevokeDevice)},
-		{post, "/devices/profile", trainee, form(complete(profileFields, a.SetProfile))},
-		{post, "/devices/queues", operator, form(a.SetQueues)},
-		{post, "/devices/mail", operator, form(a.SetOwnMail)},
+		{get, "/welcome", viewer, p.account.WelcomePage},
+		{get, "/devices", viewer, p.account.DevicesPage},
+		{post, "/devices", viewer, s.RequireReauth(p.account.AddDevice)},
+		{post, "/devices/revoke", viewer, form(p.account.RevokeDevice)},
+		{post, "/devices/profile", trainee, form(complete(profileFields, p.account.SetProfile))},
+		{post, "/devices/queues", operator, form(p.account.SetQueues)},
+		{post, "/devices/mail", operator, form(p.account.SetOwnMail)},
 		{get, session.JoinPath, viewer, s.StartJoin},
 		{post, session.JoinPath + "/now", viewer, form(s.Join)},
 		{get, session.JoinDirectoryPath, viewer, s.JoinDirectoryPage},
 		{post, session.JoinDirectoryPath, viewer, form(s.JoinDirectory)},
-		{post, "/devices/lines", trainee, form(a.SetOwnLines)},
-		{post, "/devices/push", trainee, form(a.SetPush)},
-		{post, "/password", viewer, form(a.ChangePassword)},
-		{get, session.TwoFactorPath, viewer, a.TwoFactorPage},
-		{post, session.TwoFactorPath, viewer, form(a.SetTwoFactor)},
-		{post, session.TwoFactorPath + "/off", viewer, form(a.EndTwoFactor)},
-		{post, "/sessions/end", viewer, form(a.EndSessions)},
-		{get, "/replies", trainee, a.SavedRepliesPage},
-		{post, "/replies", trainee, form(complete(replyFields, a.SetSavedReply))},
-		{post, "/replies/delete", trainee, form(a.DeleteSavedReply)},
-		{get, "/replies.csv", trainee, a.SavedRepliesFile},
+		{post, "/devices/lines", trainee, form(p.account.SetOwnLines)},
+		{post, "/devices/push", trainee, form(p.account.SetPush)},
+		{post, "/password", viewer, form(p.account.ChangePassword)},
+		{get, session.TwoFactorPath, viewer, p.account.TwoFactorPage},
+		{post, session.TwoFactorPath, viewer, form(p.account.SetTwoFactor)},
+		{post, session.TwoFactorPath + "/off", viewer, form(p.account.EndTwoFactor)},
+		{post, "/sessions/end", viewer, form(p.account.EndSessions)},
+		{get, "/replies", trainee, p.replies.SavedRepliesPage},
+		{post, "/replies", trainee, form(complete(replyFields, p.replies.SetSavedReply))},
+		{post, "/replies/delete", trainee, form(p.replies.DeleteSavedReply)},
+		{get, "/replies.csv", trainee, p.replies.SavedRepliesFile},
 	}
 }
 
@@ -134,7 +133,6 @@ func (p *Pages) questionRoutes() []Route {
 	ticket := func(h session.NumberHandler) session.Handler { return session.Number("ticket", h) }
 	b := p.board
 	t := p.tickets
-	a := p.admin
 
 	return []Route{
 		// The live board, and chats without scripts
@@ -165,13 +163,13 @@ func (p *Pages) questionRoutes() []Route {
 		{post, "/missed/{chat}/dismiss", operator, chat(t.DismissMissed)},
 
 		// Urgent chats
-		{get, "/urgent", operator, a.UrgentPage},
-		{post, "/urgent/contacts", admin, form(a.SetUrgentContacts)},
-		{post, "/urgent/{chat}/settle", operator, chat(a.ResolveUrgent)},
+		{get, "/urgent", operator, b.UrgentPage},
+		{post, "/urgent/contacts", admin, form(b.SetUrgentContacts)},
+		{post, "/urgent/{chat}/settle", operator, chat(b.ResolveUrgent)},
 
 		// Bans
-		{get, "/bans", lead, a.BansPage},
-		{post, "/bans/{chat}/lift", lead, chat(a.LiftBan)},
+		{get, "/bans", lead, b.BansPage},
+		{post, "/bans/{chat}/lift", lead, chat(b.LiftBan)},
 
 		// Tickets, search and the Outbox
 		{get, "/record", trainee, t.RecordPage},
@@ -240,168 +238,166 @@ func (p *Pages) adminRoutes() []Route {
 	form := session.ParsedForm
 	proved := p.service.RequireReauth
 	complete := session.Complete
-	a := p.admin
 
 	return []Route{
 		// Administration
 		{get, session.SettingsPath, lead, p.service.SettingsPage},
-		{get, "/figures", viewer, a.StatsPage},
-		{get, "/figures.csv", viewer, a.StatsFile},
-		{get, "/figures/annual", viewer, a.AnnualSummary},
-		{get, "/figures/annual.csv", viewer, a.AnnualSummary},
-		{post, "/departments/{id}/topics", lead, form(session.With(a.Department, a.ClassifyTopics))},
-		{get, "/figures/libraries.csv", lead, a.LibrariesFile},
-		{post, "/figures/address", admin, form(a.SetStatsFeed)},
-		{get, "/chats.csv", lead, a.ChatsFile},
-		{get, "/chats.json", lead, a.ChatsFile},
-		{get, "/record/export.csv", lead, a.QuestionsFile},
-		{get, "/tickets.csv", lead, a.TicketsFile},
-		{get, "/tickets.json", lead, a.TicketsFile},
-		{get, "/faqs", viewer, a.FaqsPage},
-		{post, "/faqs/bulk/change", lead, form(a.ChangeFAQs)},
-		{post, "/faqs/bulk/rename-topic", lead, form(a.RenameTopic)},
-		{post, "/faqs/{slug}/delete-history", lead, form(session.With(a.FAQ, a.DeleteFAQHistory))},
-		{get, "/deleted-faqs", lead, a.DeletedFAQsPage},
-		{post, "/deleted-faqs/{id}/restore", lead, form(a.RestoreFAQ)},
-		{post, "/deleted-faqs/{id}/delete", lead, form(a.PurgeFAQ)},
-		{get, "/broken-faq-links", lead, a.BrokenFAQLinksPage},
-		{get, "/faqs/export/faqs.csv", lead, a.ExportFAQs},
-		{get, "/faqs/export/redirects.csv", lead, a.ExportFAQRedirects},
-		{get, "/faqs/pictures/f/{id}", viewer, a.FAQPicture},
-		{post, "/faqs/{slug}/reviewed", viewer, form(session.With(a.FAQ, a.MarkFAQReviewed))},
-		{get, "/faq/{slug}", viewer, a.FollowFAQLink},
-		{get, "/faq-proposals/{chat}", trainee, a.ProposeFAQPage},
-		{post, "/faq-proposals/{chat}", trainee, form(a.ProposeFAQ)},
-		{get, "/faqs/new", lead, a.NewFAQPage},
-		{post, "/faqs/new", lead, form(a.AddFAQ)},
-		{post, "/faqs/preview", lead, form(complete(faqFields, a.PreviewFAQ))},
-		{post, "/faqs/preview/answer", lead, form(a.PreviewAnswer)},
-		{post, "/faqs/editor/html", lead, form(a.AnswerToHTML)},
-		{post, "/faqs/editor/markdown", lead, form(a.AnswerToMarkdown)},
-		{get, "/faqs/links/find", lead, a.FindLinkTargets},
-		{post, "/patrons/clear", lead, form(a.ClearPatrons)},
-		{get, "/faqs/{slug}", viewer, session.With(a.FAQ, a.FaqPage)},
-		{post, "/faqs/{slug}", lead, form(complete(faqFields, a.SaveFAQ))},
-		{post, "/faqs/{slug}/delete", lead, a.DeleteFAQ},
-		{post, "/faqs/wordings/add", lead, form(a.AddPhrasing)},
-		{post, "/faqs/wordings/dismiss", lead, form(a.DismissPhrasing)},
-		{post, "/faqs/wordings/restore", lead, form(a.RestorePhrasing)},
-		{get, "/faq-suggestions", lead, a.SuggestionsPage},
-		{post, "/faq-suggestions", lead, form(a.ReviewSuggestion)},
-		{post, "/faq-suggestions/undo", lead, form(a.UndoSuggestion)},
-		{post, "/faq-suggestions/scan", lead, form(a.ScanPastChats)},
-		{get, "/synonyms", lead, a.SynonymsPage},
-		{post, "/synonyms", lead, form(complete(synonymFields, a.SetSynonyms))},
-		{get, "/search-model", lead, a.SearchModelPage},
-		{get, "/departments", lead, a.DepartmentsPage},
-		{post, "/departments", admin, form(a.AddDepartment)},
-		{post, "/default-department", admin, form(a.SetDefaultDepartment)},
-		{get, "/libraries", lead, a.LibrariesPage},
-		{post, "/libraries", admin, form(a.AddLibrary)},
-		{get, "/libraries/{id}", lead, session.With(a.OwnLibrary, a.LibraryPage)},
-		{post, "/libraries/{id}", lead, form(complete(libraryFields, session.With(a.OwnLibrary, a.SetLibrary)))},
-		{get, "/libraries/{id}/export.zip", lead, session.With(a.OwnLibrary, a.LibraryFile)},
-		{post, "/libraries/unowned/adopt", admin, form(a.Adopt)},
-		{get, "/libraries/{id}/remove", admin, session.With(a.OwnLibrary, a.RemovalPage)},
-		{post, "/libraries/{id}/remove", admin, form(a.RemoveLibrary)},
-		{get, "/departments/{id}", lead, session.With(a.Department, a.DepartmentPage)},
-		{post, "/departments/{id}", lead, form(complete(departmentFields, session.With(a.Department, a.SetDepartment)))},
-		{post, "/departments/{id}/archive", admin, form(session.With(a.Department, a.ArchiveDepartment))},
-		{post, "/departments/{id}/unarchive", admin, form(session.With(a.Department, a.UnarchiveDepartment))},
-		{post, "/departments/{id}/delete", admin, form(session.With(a.Department, a.DeleteDepartment))},
-		{get, "/departments/{id}/period", lead, session.With(a.Department, a.PeriodPage)},
-		{post, "/departments/{id}/period", lead, form(complete(periodFields, session.With(a.Department, a.SetPeriod)))},
-		{get, "/departments/{id}/members", lead, session.With(a.Department, a.MembersPage)},
-		{post, "/departments/{id}/members", admin, form(a.SetMembers)},
-		{get, "/departments/{id}/fields", lead, session.With(a.Department, a.FieldsPage)},
-		{post, "/departments/{id}/fields", lead, form(complete(customFieldFields, session.With(a.Department, a.ChangeField)))},
-		{get, "/departments/{id}/tags", lead, session.With(a.Department, a.TagsPage)},
-		{post, "/departments/{id}/tags", lead, form(session.With(a.Department, a.ChangeTags))},
-		{get, "/libraries/{id}/people", lead, session.With(a.OwnLibrary, a.ColleaguesPage)},
-		{post, "/libraries/{id}/people", lead, proved(session.With(a.OwnLibrary, a.AddColleague))},
-		{get, "/libraries/{id}/people/{account}", lead, session.With(a.OwnLibrary, a.ColleaguesPage)},
-		{post, "/libraries/{id}/people/{account}", lead, proved(complete(colleagueFields, session.With(a.OwnLibrary, a.SetColleague)))},
-		{post, "/libraries/{id}/people/{account}/disable", lead, session.With(a.OwnLibrary, a.DisableColleague)},
-		{post, "/calendar", trainee, form(a.SetFeed)},
-		{get, "/rota", viewer, a.RotaPage},
-		{get, "/rota/{id}", viewer, a.RotaPage},
-		{post, "/rota/{id}", lead, form(session.With(a.RotaToChange, a.SetRota))},
-		{post, "/rota/{id}/swap", trainee, form(a.SwapShift)},
-		{post, "/rota/{id}/import", lead, form(session.With(a.RotaToChange, a.ImportRota))},
-		{post, "/rota/{id}/preview", lead, form(session.With(a.RotaToChange, a.PreviewRota))},
-		{get, "/people", admin, a.PeoplePage},
-		{post, "/people", admin, proved(a.AddPerson)},
-		{post, "/default-department/people", admin, form(a.JoinDefault)},
-		{get, "/people/{account}", admin, a.PersonPage},
-		{post, "/people/{account}", admin, proved(complete(personFields, session.With(a.Person, a.SetPerson)))},
-		{post, "/people/{account}/address", admin, proved(session.With(a.Person, a.SetAddress))},
-		{post, "/people/{account}/queues", admin, form(session.With(a.Person, a.SetPersonQueues))},
-		{post, "/people/{account}/invite", admin, proved(a.InvitePerson)},
-		{post, "/people/{account}/second-step", admin, proved(session.With(a.Person, a.EndTwoFactorOf))},
-		{post, "/people/{account}/disable", admin, a.DisablePerson},
-		{post, "/people/{account}/separate", admin, proved(session.With(a.Person, a.SeparateIdentity))},
-		{post, "/people/{account}/namesake", admin, proved(a.ResolveUsernameConflict)},
-		{get, "/sign-ins", admin, a.SignInsPage},
-		{get, "/mail-accounts", admin, a.MailAccountsPage},
-		{get, "/mail-accounts/new", admin, a.NewMailAccountPage},
-		{post, "/mail-accounts/new", admin, proved(a.AddMailAccount)},
-		{get, "/mail-accounts/signed-in", admin, a.MailSignedIn},
-		{get, "/mail-accounts/{id}", admin, a.MailAccountPage},
-		{post, "/mail-accounts/{id}", admin, proved(complete(mailAccountFields, a.SetMailAccount))},
-		{post, "/mail-accounts/{id}/sign-in", admin, form(a.SignMailAccountIn)},
-		{post, "/mail-accounts/{id}/mailbox", admin, form(a.ConfirmMailbox)},
-		{post, "/mail-accounts/{id}/skipped", admin, form(a.DecideSkippedMail)},
-		{post, "/mail-accounts/{id}/test", admin, a.TestMailAccount},
-		{post, "/mail-accounts/{id}/remove", admin, a.RemoveMailAccount},
-		{get, "/api-keys", admin, a.APIKeysPage},
-		{post, "/api-keys", admin, proved(a.AddAPIKey)},
-		{post, "/api-keys/{id}/revoke", admin, proved(a.RevokeAPIKey)},
-		{get, "/webhooks", admin, a.WebhooksPage},
-		{post, "/webhooks", admin, proved(a.AddWebhook)},
-		{post, "/webhooks/{id}/test", admin, a.TestWebhook},
-		{post, "/webhooks/{id}/remove", admin, a.RemoveWebhook},
-		{get, "/sms", admin, a.SMSPage},
-		{post, "/sms", admin, proved(a.SaveSMSNumber)},
-		{get, "/sms/{id}", admin, a.SMSNumberPage},
-		{post, "/sms/{id}", admin, proved(complete(smsNumberFields, a.SaveSMSNumber))},
-		{post, "/sms/{id}/test", admin, a.TestSMSNumber},
-		{post, "/sms/{id}/remove", admin, a.RemoveSMSNumber},
-		{get, "/audit", admin, a.AuditPage},
-		{get, "/audit.csv", admin, a.AuditFile},
-		{get, "/nodes", admin, a.NodesPage},
-		{get, session.ProblemsPath, admin, a.ListProblems},
-		{post, "/settings/{name}", admin, form(complete(settingFields, a.SetSetting))},
-		{get, "/details", admin, a.DetailsPage},
-		{post, "/details", admin, form(complete(detailsFields, a.SetDetails))},
-		{get, "/setup", admin, a.SetupPage},
-		{get, "/widget", lead, a.WidgetPage},
-		{post, "/widget", lead, form(complete(widgetFields, a.SaveWidget))},
-		{post, "/widget/sites", lead, form(a.ChangeSites)},
-		{get, "/erase", admin, a.ErasePage},
-		{post, "/erase", admin, form(a.PreviewErase)},
-		{post, "/erase/now", admin, form(a.Erase)},
-		{get, "/erase/{id}", admin, a.ErasurePage},
+		{get, "/figures", viewer, p.stats.StatsPage},
+		{get, "/figures.csv", viewer, p.stats.StatsFile},
+		{get, "/figures/annual", viewer, p.stats.AnnualSummary},
+		{get, "/figures/annual.csv", viewer, p.stats.AnnualSummary},
+		{post, "/departments/{id}/topics", lead, form(session.With(p.departments.Department, p.stats.ClassifyTopics))},
+		{get, "/figures/libraries.csv", lead, p.stats.LibrariesFile},
+		{post, "/figures/address", admin, form(p.stats.SetStatsFeed)},
+		{get, "/chats.csv", lead, p.stats.ChatsFile},
+		{get, "/chats.json", lead, p.stats.ChatsFile},
+		{get, "/record/export.csv", lead, p.stats.QuestionsFile},
+		{get, "/tickets.csv", lead, p.stats.TicketsFile},
+		{get, "/tickets.json", lead, p.stats.TicketsFile},
+		{get, "/faqs", viewer, p.faqs.FaqsPage},
+		{post, "/faqs/bulk/change", lead, form(p.faqs.ChangeFAQs)},
+		{post, "/faqs/bulk/rename-topic", lead, form(p.faqs.RenameTopic)},
+		{post, "/faqs/{slug}/delete-history", lead, form(session.With(p.faqs.FAQ, p.faqs.DeleteFAQHistory))},
+		{get, "/deleted-faqs", lead, p.faqs.DeletedFAQsPage},
+		{post, "/deleted-faqs/{id}/restore", lead, form(p.faqs.RestoreFAQ)},
+		{post, "/deleted-faqs/{id}/delete", lead, form(p.faqs.PurgeFAQ)},
+		{get, "/broken-faq-links", lead, p.faqs.BrokenFAQLinksPage},
+		{get, "/faqs/export/faqs.csv", lead, p.faqs.ExportFAQs},
+		{get, "/faqs/export/redirects.csv", lead, p.faqs.ExportFAQRedirects},
+		{get, "/faqs/pictures/f/{id}", viewer, p.faqs.FAQPicture},
+		{post, "/faqs/{slug}/reviewed", viewer, form(session.With(p.faqs.FAQ, p.faqs.MarkFAQReviewed))},
+		{get, "/faq/{slug}", viewer, p.faqs.FollowFAQLink},
+		{get, "/faq-proposals/{chat}", trainee, p.faqs.ProposeFAQPage},
+		{post, "/faq-proposals/{chat}", trainee, form(p.faqs.ProposeFAQ)},
+		{get, "/faqs/new", lead, p.faqs.NewFAQPage},
+		{post, "/faqs/new", lead, form(p.faqs.AddFAQ)},
+		{post, "/faqs/preview", lead, form(complete(faqFields, p.faqs.PreviewFAQ))},
+		{post, "/faqs/preview/answer", lead, form(p.faqs.PreviewAnswer)},
+		{post, "/faqs/editor/html", lead, form(p.faqs.AnswerToHTML)},
+		{post, "/faqs/editor/markdown", lead, form(p.faqs.AnswerToMarkdown)},
+		{get, "/faqs/links/find", lead, p.faqs.FindLinkTargets},
+		{post, "/patrons/clear", lead, form(p.imports.ClearPatrons)},
+		{get, "/faqs/{slug}", viewer, session.With(p.faqs.FAQ, p.faqs.FaqPage)},
+		{post, "/faqs/{slug}", lead, form(complete(faqFields, p.faqs.SaveFAQ))},
+		{post, "/faqs/{slug}/delete", lead, p.faqs.DeleteFAQ},
+		{post, "/faqs/wordings/add", lead, form(p.faqs.AddPhrasing)},
+		{post, "/faqs/wordings/dismiss", lead, form(p.faqs.DismissPhrasing)},
+		{post, "/faqs/wordings/restore", lead, form(p.faqs.RestorePhrasing)},
+		{get, "/faq-suggestions", lead, p.faqs.SuggestionsPage},
+		{post, "/faq-suggestions", lead, form(p.faqs.ReviewSuggestion)},
+		{post, "/faq-suggestions/undo", lead, form(p.faqs.UndoSuggestion)},
+		{post, "/faq-suggestions/scan", lead, form(p.faqs.ScanPastChats)},
+		{get, "/synonyms", lead, p.faqs.SynonymsPage},
+		{post, "/synonyms", lead, form(complete(synonymFields, p.faqs.SetSynonyms))},
+		{get, "/search-model", lead, p.faqs.SearchModelPage},
+		{get, "/departments", lead, p.departments.DepartmentsPage},
+		{post, "/departments", admin, form(p.departments.AddDepartment)},
+		{post, "/default-department", admin, form(p.departments.SetDefaultDepartment)},
+		{get, "/libraries", lead, p.departments.LibrariesPage},
+		{post, "/libraries", admin, form(p.departments.AddLibrary)},
+		{get, "/libraries/{id}", lead, session.With(p.departments.OwnLibrary, p.departments.LibraryPage)},
+		{post, "/libraries/{id}", lead, form(complete(libraryFields, session.With(p.departments.OwnLibrary, p.departments.SetLibrary)))},
+		{get, "/libraries/{id}/export.zip", lead, session.With(p.departments.OwnLibrary, p.stats.LibraryFile)},
+		{post, "/libraries/unowned/adopt", admin, form(p.departments.Adopt)},
+		{get, "/libraries/{id}/remove", admin, session.With(p.departments.OwnLibrary, p.departments.RemovalPage)},
+		{post, "/libraries/{id}/remove", admin, form(p.departments.RemoveLibrary)},
+		{get, "/departments/{id}", lead, session.With(p.departments.Department, p.departments.DepartmentPage)},
+		{post, "/departments/{id}", lead, form(complete(departmentFields, session.With(p.departments.Department, p.departments.SetDepartment)))},
+		{post, "/departments/{id}/archive", admin, form(session.With(p.departments.Department, p.departments.ArchiveDepartment))},
+		{post, "/departments/{id}/unarchive", admin, form(session.With(p.departments.Department, p.departments.UnarchiveDepartment))},
+		{post, "/departments/{id}/delete", admin, form(session.With(p.departments.Department, p.departments.DeleteDepartment))},
+		{get, "/departments/{id}/period", lead, session.With(p.departments.Department, p.departments.PeriodPage)},
+		{post, "/departments/{id}/period", lead, form(complete(periodFields, session.With(p.departments.Department, p.departments.SetPeriod)))},
+		{get, "/departments/{id}/members", lead, session.With(p.departments.Department, p.departments.MembersPage)},
+		{post, "/departments/{id}/members", admin, form(p.departments.SetMembers)},
+		{get, "/departments/{id}/fields", lead, session.With(p.departments.Department, p.departments.FieldsPage)},
+		{post, "/departments/{id}/fields", lead, form(complete(customFieldFields, session.With(p.departments.Department, p.departments.ChangeField)))},
+		{get, "/departments/{id}/tags", lead, session.With(p.departments.Department, p.departments.TagsPage)},
+		{post, "/departments/{id}/tags", lead, form(session.With(p.departments.Department, p.departments.ChangeTags))},
+		{get, "/libraries/{id}/people", lead, session.With(p.departments.OwnLibrary, p.people.ColleaguesPage)},
+		{post, "/libraries/{id}/people", lead, proved(session.With(p.departments.OwnLibrary, p.people.AddColleague))},
+		{get, "/libraries/{id}/people/{account}", lead, session.With(p.departments.OwnLibrary, p.people.ColleaguesPage)},
+		{post, "/libraries/{id}/people/{account}", lead, proved(complete(colleagueFields, session.With(p.departments.OwnLibrary, p.people.SetColleague)))},
+		{post, "/libraries/{id}/people/{account}/disable", lead, session.With(p.departments.OwnLibrary, p.people.DisableColleague)},
+		{post, "/calendar", trainee, form(p.rotas.SetFeed)},
+		{get, "/rota", viewer, p.rotas.RotaPage},
+		{get, "/rota/{id}", viewer, p.rotas.RotaPage},
+		{post, "/rota/{id}", lead, form(session.With(p.rotas.RotaToChange, p.rotas.SetRota))},
+		{post, "/rota/{id}/swap", trainee, form(p.rotas.SwapShift)},
+		{post, "/rota/{id}/import", lead, form(session.With(p.rotas.RotaToChange, p.rotas.ImportRota))},
+		{post, "/rota/{id}/preview", lead, form(session.With(p.rotas.RotaToChange, p.rotas.PreviewRota))},
+		{get, "/people", admin, p.people.PeoplePage},
+		{post, "/people", admin, proved(p.people.AddPerson)},
+		{post, "/default-department/people", admin, form(p.departments.JoinDefault)},
+		{get, "/people/{account}", admin, p.people.PersonPage},
+		{post, "/people/{account}", admin, proved(complete(personFields, session.With(p.people.Person, p.people.SetPerson)))},
+		{post, "/people/{account}/address", admin, proved(session.With(p.people.Person, p.people.SetAddress))},
+		{post, "/people/{account}/queues", admin, form(session.With(p.people.Person, p.people.SetPersonQueues))},
+		{post, "/people/{account}/invite", admin, proved(p.people.InvitePerson)},
+		{post, "/people/{account}/second-step", admin, proved(session.With(p.people.Person, p.account.EndTwoFactorOf))},
+		{post, "/people/{account}/disable", admin, p.people.DisablePerson},
+		{post, "/people/{account}/separate", admin, proved(session.With(p.people.Person, p.people.SeparateIdentity))},
+		{post, "/people/{account}/namesake", admin, proved(p.people.ResolveUsernameConflict)},
+		{get, "/sign-ins", admin, p.people.SignInsPage},
+		{get, "/mail-accounts", admin, p.system.MailAccountsPage},
+		{get, "/mail-accounts/new", admin, p.system.NewMailAccountPage},
+		{post, "/mail-accounts/new", admin, proved(p.system.AddMailAccount)},
+		{get, "/mail-accounts/signed-in", admin, p.system.MailSignedIn},
+		{get, "/mail-accounts/{id}", admin, p.system.MailAccountPage},
+		{post, "/mail-accounts/{id}", admin, proved(complete(mailAccountFields, p.system.SetMailAccount))},
+		{post, "/mail-accounts/{id}/sign-in", admin, form(p.system.SignMailAccountIn)},
+		{post, "/mail-accounts/{id}/mailbox", admin, form(p.system.ConfirmMailbox)},
+		{post, "/mail-accounts/{id}/skipped", admin, form(p.system.DecideSkippedMail)},
+		{post, "/mail-accounts/{id}/test", admin, p.system.TestMailAccount},
+		{post, "/mail-accounts/{id}/remove", admin, p.system.RemoveMailAccount},
+		{get, "/api-keys", admin, p.system.APIKeysPage},
+		{post, "/api-keys", admin, proved(p.system.AddAPIKey)},
+		{post, "/api-keys/{id}/revoke", admin, proved(p.system.RevokeAPIKey)},
+		{get, "/webhooks", admin, p.system.WebhooksPage},
+		{post, "/webhooks", admin, proved(p.system.AddWebhook)},
+		{post, "/webhooks/{id}/test", admin, p.system.TestWebhook},
+		{post, "/webhooks/{id}/remove", admin, p.system.RemoveWebhook},
+		{get, "/sms", admin, p.system.SMSPage},
+		{post, "/sms", admin, proved(p.system.SaveSMSNumber)},
+		{get, "/sms/{id}", admin, p.system.SMSNumberPage},
+		{post, "/sms/{id}", admin, proved(complete(smsNumberFields, p.system.SaveSMSNumber))},
+		{post, "/sms/{id}/test", admin, p.system.TestSMSNumber},
+		{post, "/sms/{id}/remove", admin, p.system.RemoveSMSNumber},
+		{get, "/audit", admin, p.privacy.AuditPage},
+		{get, "/audit.csv", admin, p.privacy.AuditFile},
+		{get, "/nodes", admin, p.system.NodesPage},
+		{get, session.ProblemsPath, admin, p.service.ListProblems},
+		{post, "/settings/{name}", admin, form(complete(settingFields, p.system.SetSetting))},
+		{get, "/details", admin, p.system.DetailsPage},
+		{post, "/details", admin, form(complete(detailsFields, p.system.SetDetails))},
+		{get, "/setup", admin, p.system.SetupPage},
+		{get, "/widget", lead, p.departments.WidgetPage},
+		{post, "/widget", lead, form(complete(widgetFields, p.departments.SaveWidget))},
+		{post, "/widget/sites", lead, form(p.departments.ChangeSites)},
+		{get, "/erase", admin, p.privacy.ErasePage},
+		{post, "/erase", admin, form(p.privacy.PreviewErase)},
+		{post, "/erase/now", admin, form(p.privacy.Erase)},
+		{get, "/erase/{id}", admin, p.privacy.ErasurePage},
 	}
 }
 
 // importRoutes lists the routes for each kind of import, and the FAQ image upload.
 func (p *Pages) importRoutes() []Route {
 	form := session.ParsedForm
-	a := p.admin
-	out := []Route{{post, admin.PicturesPath, lead, a.AddPicture}}
-	for _, k := range admin.ImportKinds() {
-		kind := func(*http.Request, *session.Identity) (admin.ImportKind, error) { return k, nil }
+	out := []Route{{post, faqs.PicturesPath, lead, p.faqs.AddPicture}}
+	for _, k := range imports.ImportKinds() {
+		kind := func(*http.Request, *session.Identity) (imports.ImportKind, error) { return k, nil }
 		change := form
 		if k.Path == "/import/people" {
 			change = p.service.RequireReauth
 		}
 
 		out = append(out,
-			Route{get, k.Path, k.MinRole, session.With(kind, a.ImportPage)},
-			Route{post, k.Path, k.MinRole, form(session.With(kind, a.ReadImport))},
-			Route{get, k.Path + "/{id}", k.MinRole, session.With(kind, a.ImportPage)},
-			Route{post, k.Path + "/{id}", k.MinRole, change(session.With(kind, a.ChangeImport))},
-			Route{post, k.Path + "/{id}/undo", k.MinRole, form(session.With(kind, a.UndoImport))})
+			Route{get, k.Path, k.MinRole, session.With(kind, p.imports.ImportPage)},
+			Route{post, k.Path, k.MinRole, form(session.With(kind, p.imports.ReadImport))},
+			Route{get, k.Path + "/{id}", k.MinRole, session.With(kind, p.imports.ImportPage)},
+			Route{post, k.Path + "/{id}", k.MinRole, change(session.With(kind, p.imports.ChangeImport))},
+			Route{post, k.Path + "/{id}/undo", k.MinRole, form(session.With(kind, p.imports.UndoImport))})
 	}
 
 	return out

@@ -19,10 +19,19 @@ import (
 	"refdesk/gateway/console"
 	"refdesk/gateway/ops/adminops"
 	"refdesk/gateway/web"
-	"refdesk/gateway/web/staff/admin"
+	"refdesk/gateway/web/staff/account"
 	"refdesk/gateway/web/staff/api"
 	"refdesk/gateway/web/staff/board"
+	"refdesk/gateway/web/staff/departments"
+	"refdesk/gateway/web/staff/faqs"
+	"refdesk/gateway/web/staff/imports"
+	"refdesk/gateway/web/staff/people"
+	"refdesk/gateway/web/staff/privacy"
+	"refdesk/gateway/web/staff/rotas"
+	"refdesk/gateway/web/staff/savedreplies"
 	"refdesk/gateway/web/staff/session"
+	"refdesk/gateway/web/staff/statistics"
+	"refdesk/gateway/web/staff/system"
 	"refdesk/gateway/web/staff/tickets"
 )
 
@@ -37,7 +46,7 @@ type Deps struct {
 	Directory func() string
 	Board     board.Deps
 	Tickets   tickets.Deps
-	Admin     admin.Deps
+	Admin     AdminDeps
 	// Console runs staff commands. If nil, New creates one. Sharing it with the XMPP front end
 	// gives both the same numbered lists.
 	Console *console.Console
@@ -57,10 +66,19 @@ type Deps struct {
 
 // Pages serves the staff pages of one node.
 type Pages struct {
-	service *session.Service
-	board   *board.Board
-	tickets *tickets.Pages
-	admin   *admin.Pages
+	service     *session.Service
+	board       *board.Board
+	tickets     *tickets.Pages
+	faqs        *faqs.Pages
+	replies     *savedreplies.Pages
+	account     *account.Pages
+	people      *people.Pages
+	departments *departments.Pages
+	rotas       *rotas.Pages
+	stats       *statistics.Pages
+	imports     *imports.Pages
+	privacy     *privacy.Pages
+	system      *system.Pages
 }
 
 // New creates the pages and mounts them on the staff host.
@@ -91,8 +109,8 @@ func New(cfg session.Config, deps Deps) (*Pages, error) {
 
 	s.Console = deps.Console.ForPages()
 	deps.Tickets.Files = deps.Board.Files
-	deps.Admin.Uploads = deps.Board.Files
-	p := &Pages{s, board.New(s, deps.Board), tickets.New(s, deps.Tickets), admin.New(s, deps.Admin)}
+	p := &Pages{service: s, board: board.New(s, deps.Board), tickets: tickets.New(s, deps.Tickets)}
+	p.addAdminPages(deps.Admin, deps.Board.Files)
 	p.mount()
 
 	api.Mount(api.Config{
@@ -112,7 +130,7 @@ func New(cfg session.Config, deps Deps) (*Pages, error) {
 // when all its goroutines have ended.
 func (p *Pages) Run(ctx context.Context) error {
 	var mailer sync.WaitGroup
-	mailer.Go(func() { p.admin.MailOwners(ctx) })
+	mailer.Go(func() { p.account.MailOwners(ctx) })
 	p.board.Run(ctx)
 	mailer.Wait()
 	return nil
@@ -127,5 +145,5 @@ func (p *Pages) Read(account string, chat, seq uint64) { p.board.Read(account, c
 // WarnOfIdle sends a one-time warning that an account will be disabled because its owner has not
 // signed in through OIDC recently.
 func (p *Pages) WarnOfIdle(ctx context.Context, who desk.SoonIdleAccount) error {
-	return p.admin.WarnOfIdle(ctx, who)
+	return p.account.WarnOfIdle(ctx, who)
 }

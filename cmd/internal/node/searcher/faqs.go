@@ -22,10 +22,10 @@ func trimFAQs(found search.Answer, minConfidence float64) search.Answer {
 	return found
 }
 
-// AdminFAQs implements admin.FAQSearch.
+// AdminFAQs implements faqs.Searcher.
 type AdminFAQs struct{ FAQs *search.FAQs }
 
-// Closest implements admin.FAQSearch.
+// Closest implements faqs.Searcher.
 func (f AdminFAQs) Closest(question string, libraries []string) (slugs []string) {
 	for _, h := range f.FAQs.Closest(question, search.FAQOptions{Limit: faq.Closest, Libraries: libraries}).Hits {
 		slugs = append(slugs, h.Slug)
@@ -33,7 +33,7 @@ func (f AdminFAQs) Closest(question string, libraries []string) (slugs []string)
 	return slugs
 }
 
-// Likely implements admin.FAQSearch.
+// Likely implements faqs.Searcher.
 func (f AdminFAQs) Likely(question string, libraries []string, limit int) (slugs []string, good bool) {
 	found := f.FAQs.Answer(question, search.FAQOptions{Limit: limit, Libraries: libraries})
 	if found.Confidence < faq.Possible {
@@ -45,7 +45,7 @@ func (f AdminFAQs) Likely(question string, libraries []string, limit int) (slugs
 	return slugs, found.Good
 }
 
-// Unpaired implements admin.FAQSearch.
+// Unpaired implements faqs.Searcher.
 func (AdminFAQs) Unpaired(text string) (lines []int) {
 	number := 0
 	for line := range strings.Lines(text) {

@@ -50,7 +50,7 @@ var allowedDuplicates = map[string]string{
 	"cmd/internal/node/adminapi/export.go RecordAccess":          "each entry point audits its own reads",
 	"cmd/internal/node/adminapi/patrons.go RecordAccess":         "likewise",
 	"cmd/refdesk/rota.go SetRota":                                "it carries the shifts to the node, which gives them to Manager.SetRota",
-	"gateway/web/staff/admin/stats_feed.go SetSetting":           "a secret that only this page generates",
+	"gateway/web/staff/statistics/feed.go SetSetting":            "a secret that only this page generates",
 	"cmd/internal/node/replica/health_state.go SetSetting":       "state of the health checks; not reachable from the CLI",
 }
 

@@ -80,7 +80,7 @@ func readingLists() []readingList {
 			{"cluster/desk", "SettingInfo.Parse", "", "The settings table defines the name and its valid values."},
 			{"cmd/refdesk", "invocation.call", "", "The request goes over the admin socket (`cmd/internal/ctl`) to the node on this machine."},
 			{"cmd/internal/node/adminapi", "Server.setSetting", "Setting", "The admin socket's handler calls step 6."},
-			{"gateway/web/staff/admin", "Pages.SetSetting Pages.setSetting", "-", "Alternatively, a web form submits the setting here."},
+			{"gateway/web/staff/system", "Pages.SetSetting Pages.setSetting", "-", "Alternatively, a web form submits the setting here."},
 			{"gateway/ops/adminops", "Manager.SetSetting", "SetSetting", "Both the CLI and the web form call this method, which validates the value and commits `SetSetting`."},
 			{"cluster/desk", "SetSetting.apply", "SetSetting", "The domain checks permissions, stores the value, writes the audit log and emits `SettingChanged`."},
 			{"gateway/xmpp/component", "changesPeople", "SettingChanged", "Most settings are read on each use. Code that caches one subscribes to this event."},

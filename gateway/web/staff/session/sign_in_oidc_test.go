@@ -108,7 +108,7 @@ func TestLeavingAtTheProvider(t *testing.T) {
 		t.Helper()
 		l.Mails = nil
 		l.Visit().PostAndFollow("/forgot", "username", who).AssertContains(t, http.StatusOK, "If there is such an account", "reset your password there")
-		l.Admin.MailLinks(t.Context())
+		l.Account.MailLinks(t.Context())
 		if len(l.Mails) != mails {
 			t.Errorf("%s gets %d mails, want %d", who, len(l.Mails), mails)
 		}

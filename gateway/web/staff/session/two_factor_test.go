@@ -200,7 +200,7 @@ func TestGuessedCodes(t *testing.T) {
 	over := make(chan struct{})
 	go func() {
 		defer close(over)
-		l.Admin.MailOwners(ctx)
+		l.Account.MailOwners(ctx)
 	}()
 
 	if n := <-told; n.To != "ana@library.example" || !strings.Contains(n.Text, "someone knows your password") {

@@ -151,7 +151,7 @@ func WithDirectory(cfg *session.Config, d *staff.Deps) {
 	}})
 }
 
-// FakePush is an admin.Push that follows the desk's setting and records subscriptions.
+// FakePush is an account.Push that follows the desk's setting and records subscriptions.
 type FakePush struct {
 	Store desk.Store
 	Got   []string

@@ -19,7 +19,7 @@ import (
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/files"
 	"refdesk/gateway/web/staff"
-	"refdesk/gateway/web/staff/admin"
+	"refdesk/gateway/web/staff/account"
 	"refdesk/gateway/web/staff/session"
 )
 
@@ -36,7 +36,7 @@ type Library struct {
 	Store         *desktest.Store
 	Pages         *staff.Pages
 	Service       *session.Service
-	Admin         *admin.Pages
+	Account       *account.Pages
 	Frame         *web.Server
 	Mails         []desk.SystemMail
 	MailErr       error    // what mailing fails with
@@ -152,7 +152,7 @@ func LibraryAtLevel(t testing.TB, store *desktest.Store, level uint64, edit ...f
 	}
 
 	l.Service = partOf[*session.Service](l.Pages, "service")
-	l.Admin = partOf[*admin.Pages](l.Pages, "admin")
+	l.Account = partOf[*account.Pages](l.Pages, "account")
 	return l
 }
 

@@ -159,3 +159,13 @@ func AssertBodyLacks(t *testing.T, page Page, texts ...string) {
 		}
 	}
 }
+
+// AssertWarning checks that a page has the given warning, or none if it is "".
+func AssertWarning(t *testing.T, p Page, want string) {
+	t.Helper()
+	_, got, _ := strings.Cut(p.Body, `class="flash bad"`)
+	got, _, _ = strings.Cut(got, "</p>")
+	if !strings.Contains(got, want) || (want == "" && got != "") {
+		t.Errorf("warning = %q, want %q", got, want)
+	}
+}

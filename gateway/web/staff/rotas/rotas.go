@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: Apache-2.0
+
+// Package rotas serves the Rota page: shifts, swaps, rota imports and calendar feeds.
+package rotas
+
+import "refdesk/gateway/web/staff/session"
+
+// Pages holds the handlers of the Rota page.
+type Pages struct {
+	*session.Service
+}
+
+// New creates the pages.
+func New(s *session.Service) *Pages {
+	return &Pages{Service: s}
+}
