@@ -2,9 +2,6 @@
 
 package adminops
 
-// Off reports whether the built-in XMPP server listens on no port.
-func (c Connect) Off() bool { return c.Port == 0 && c.TLS == 0 }
-
 // Connect holds the connection settings for XMPP clients.
 type Connect struct {
 	Domain string // XMPP domain of the accounts: "desk.example"
@@ -19,3 +16,6 @@ type Connect struct {
 	Listen    string // the addresses that the XMPP server listens on, as a phrase; "" if it is off
 	LocalOnly bool   // the XMPP ports cannot be reached from the staff's machines
 }
+
+// Off reports whether the built-in XMPP server listens on no port.
+func (c Connect) Off() bool { return c.Port == 0 && c.TLS == 0 }

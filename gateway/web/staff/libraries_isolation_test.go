@@ -19,11 +19,11 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-// borderTable says who reads (r) and changes (w) each kind of North Library's records, at each
+// tenantScopeTable says who reads (r) and changes (w) each kind of North Library's records, at each
 // moment: the lead at home, the lead of its partner South, and the lead of East, which is no
 // partner. FAQs are public, but inherited ones become drafts. Who has a chat or a ticket reads the
 // replies that are made for it. An heir changes the chat by disabling the colleague who has it.
-const borderTable = `
+const tenantScopeTable = `
              chat      upload    urgent    ticket    card      FAQ       reply     patron    form      colleague
 ringing      rw -w --  r- -- --  rw -- --  rw -- --  rw r- --  rw r- r-  rw r- --  rw -- --  rw -- --  -w -- --
 at-home      rw -- --  r- -- --  rw -- --  rw -- --  rw r- --  rw r- r-  rw -- --  rw -- --  rw -- --  -w -- --
@@ -42,7 +42,7 @@ type consortium struct {
 	chat, urgent, ticket uint64
 }
 
-// moments lead from a chat that rings at North to each row of borderTable.
+// moments lead from a chat that rings at North to each row of tenantScopeTable.
 var moments = map[string]func(c *consortium){
 	"ringing": func(*consortium) {},
 	"at-home": func(c *consortium) { c.Do("nils", &desk.ClaimChat{Chat: c.chat}) },
@@ -158,7 +158,7 @@ func (c *consortium) states() map[string]string {
 			if err != nil {
 				return err
 			}
-			chat.Rung = nil // whoever comes on duty is rung
+			chat.Rung = nil // the chat rings for staff as they come on duty
 			say(kind)(chat, nil)
 		}
 
@@ -261,9 +261,9 @@ func (c *consortium) typed(account string, commands []string, args ...string) st
 }
 
 // Staff of the home library, a partner and an unrelated library try every page and command. Their
-// access to each kind of record must match borderTable at every stage.
+// access to each kind of record must match tenantScopeTable at every stage.
 func TestTenantIsolation(t *testing.T) {
-	rows := strings.Split(strings.TrimSpace(borderTable), "\n")
+	rows := strings.Split(strings.TrimSpace(tenantScopeTable), "\n")
 	kinds := strings.Fields(rows[0])
 	for _, row := range rows[1:] {
 		cells := strings.Fields(row)

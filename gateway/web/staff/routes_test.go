@@ -316,8 +316,8 @@ var pageRights = []pageRight{
 	{route: "POST /faqs/pictures/add", least: lead, does: nothing},
 }
 
-// importRights are those of the pages of each kind of import. What somebody imports is theirs,
-// whatever their department.
+// importRights returns the expected permissions of each kind of import's pages. An import belongs
+// to the user who started it, whatever their department.
 func importRights() (out []pageRight) {
 	for kind, least := range map[string]desk.Role{"faqs": lead, "people": admins, "replies": trainee, "patrons": lead, "chats": lead, "questions": lead} {
 		for _, route := range []string{"GET /import/KIND", "POST /import/KIND", "GET /import/KIND/{id}", "POST /import/KIND/{id}", "POST /import/KIND/{id}/undo"} {
@@ -355,9 +355,9 @@ func TestEachRouteForEachRole(t *testing.T) {
 	}
 }
 
-// tryRoute asks for a page about what is in a department, as nobody and as each role, from the
-// lowest. Whoever is below the page's role or below serves, the lowest role that has to do with the
-// department, must neither see nor change anything. It returns what the page does for the others.
+// tryRoute requests a page about a department's records, signed out and then as each role from the
+// lowest. Users below the page's role or below serves, the lowest role with access to the
+// department, must neither see nor change anything. It returns the page's effect for the others.
 func tryRoute(t *testing.T, rt staff.Route, right pageRight, department string, serves desk.Role) effect {
 	l := stafftest.NewLibrary(t)
 	d := stafftest.FillDepartment(l, department)

@@ -13,15 +13,15 @@ import (
 	"refdesk/gateway/web/staff/internal/stafftest"
 )
 
-// frameRight says what a frame on the board's socket does with a chat of one's own department that waits.
+// frameRight is the expected effect of a socket frame on a waiting chat in the user's department.
 type frameRight struct {
 	frame string
 	with  stafftest.Object // besides the chat
 	does  effect
 }
 
-// frameRights has each type of frame. Everybody from a trainee on may send them all; in a foreign
-// department no frame reads or changes anything for anybody but an admin.
+// frameRights lists every frame type. Trainees and higher roles may send them all. In another
+// department, only an admin's frames read or change anything.
 var frameRights = []frameRight{
 	{frame: "decline", with: stafftest.Object{}, does: nothing}, // it rings on for the others
 	{frame: "drop", with: stafftest.Object{}, does: nothing},

@@ -3,6 +3,9 @@
 // Package staff serves the staff web interface: sign-in, the board, tickets and administration. All
 // pages work as plain forms (POST, redirect, GET), and JavaScript only enhances them.
 //
+// Each subject has a page package below this one, and page packages never import each other. What
+// they share is in session and form.
+//
 // Start reading at the routing tables in routes.go, which give each route's minimum role. Handlers
 // read and write as the signed-in user, so desk.Can makes all finer permission checks. The session
 // cookie's SHA-256 hash is replicated (desk.WebSession), so every node can authenticate a request.

@@ -17,7 +17,7 @@ const nodeFolder = "cmd/internal/node/"
 var problemReaders = []string{
 	"cmd/refdesk/status.go", nodeFolder + "health/status.go",
 	nodeFolder + "health/metrics.go", nodeFolder + "health/alerts.go",
-	"gateway/web/staff/system/nodes.go", "gateway/web/staff/system/setup.go",
+	"gateway/ops/adminops/cluster.go", "gateway/web/staff/system/nodes.go", "gateway/web/staff/system/setup.go",
 }
 
 // listsProblems reports whether a function returns the node's problems.

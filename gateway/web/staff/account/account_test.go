@@ -166,7 +166,7 @@ func TestInvitationWhenMailIsStalled(t *testing.T) {
 		l.Visit().PostAndFollow("/forgot", "username", name).AssertContains(t, http.StatusOK, "This desk doesn’t send email", "refdesk staff invite ACCOUNT --reset")
 	}
 	l.Account.MailLinks(t.Context())
-	l.Visit().Get(handed).AssertContains(t, http.StatusOK, "Reset your password") // nobody ends it by asking for another
+	l.Visit().Get(handed).AssertContains(t, http.StatusOK, "Reset your password") // a second request does not revoke it
 	if len(l.Mails) > 0 {
 		t.Errorf("emails = %+v, want none", l.Mails)
 	}

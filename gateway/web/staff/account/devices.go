@@ -276,7 +276,7 @@ func (p *Pages) SetOwnMail(w http.ResponseWriter, r *http.Request, who *session.
 	return p.Done(w, r, "/devices", "You no longer get tickets by email. Earlier emails can’t be answered any more.")
 }
 
-// SetOwnLines handles POST /devices/lines, which switches the user's XMPP clients between fixed
+// SetOwnLines handles POST /devices/lines, which switches the user's XMPP clients between
 // chat slots and one contact per chat.
 func (p *Pages) SetOwnLines(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	cmd := &desk.SetSlotMode{Fixed: r.PostFormValue("on") != ""}

@@ -86,7 +86,7 @@ func (p *Pages) mailBypassLink(ctx context.Context, owner string) error {
 	})
 }
 
-// mailOwner expands the {placeholders} in a letter and sends it to the account's owner.
+// mailOwner expands the {placeholders} in a system email and sends it to the account's owner.
 func (p *Pages) mailOwner(ctx context.Context, owner string, systemMail desk.SystemMail) error {
 	member, library, err := p.AdminManager(p.Node()).Addressee(ctx, owner)
 	if err != nil || p.Mailer == nil || member.Email == "" || member.Disabled {

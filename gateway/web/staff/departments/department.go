@@ -26,7 +26,7 @@ type departmentData struct {
 	Days         []openingDay
 	AnsweredBy   []form.Choice
 	Fallbacks    []form.Choice // staff
-	MorePeople   bool          // Backups is truncated, so the form also has a text field
+	MorePeople   bool          // the list of fallback staff is truncated, so the form also has a text field
 	Retention    string
 	Deadline     string              // seconds
 	ToDefault    bool                // the form makes it the default

@@ -12,7 +12,7 @@ import (
 )
 
 // The profile of the patron's library is shown beside the chat.
-func TestFeesAreAnsweredFromTheCard(t *testing.T) {
+func TestFeesAreAnsweredFromLibraryProfile(t *testing.T) {
 	v := stafftest.NewLive(t)
 	v.MakeConsortium()
 	v.DoAsAdmin(&desk.SetLibrary{Library: desk.Library{
@@ -35,7 +35,7 @@ func TestFeesAreAnsweredFromTheCard(t *testing.T) {
 }
 
 // A partner's operator sees the question only after claiming the chat.
-func TestTheQuestionAppearsOnceTaken(t *testing.T) {
+func TestQuestionAppearsOnceClaimed(t *testing.T) {
 	v := stafftest.NewLive(t)
 	v.MakeConsortium()
 	if err := v.Store.Connect("sam"); err != nil {
@@ -78,7 +78,7 @@ func TestLeadsConfirmLibraryProfile(t *testing.T) {
 	})
 }
 
-// Accepting a transfer grants access to the library's profile, even for staff who are not its backups.
+// Accepting a transfer grants access to the library's profile, even for staff who are not its fallback staff.
 func TestChatGrantsAccessToLibraryProfile(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	l.MakeConsortium()

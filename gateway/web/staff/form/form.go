@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package form parses the forms of the staff pages and represents their validation errors.
+// Package form parses the forms of the staff pages and represents their validation errors. It also
+// builds the options and the column mapping form that several pages share.
 package form
 
 import (

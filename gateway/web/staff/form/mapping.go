@@ -19,7 +19,7 @@ type Mapping struct {
 	Columns  []ColumnChoice
 	Encoding *encodingChoice // nil unless the file needs one
 	Doubts   []doubtChoice
-	Cards    []valueCard
+	Cards    []valueGroup
 	Unmapped int
 	Hidden   []desk.FieldValue // choices for values that are not listed at present
 	RowsPath string            // the page that lists a value's rows; "" if there is none
@@ -45,8 +45,8 @@ type ColumnChoice struct {
 // noChoice is the value of the placeholder for a column that has no default.
 const noChoice = "?"
 
-// valueCard maps the values of one column.
-type valueCard struct {
+// valueGroup maps the values of one column.
+type valueGroup struct {
 	*sheet.ValueColumn
 	Rows []ValueChoice
 }
@@ -90,7 +90,7 @@ func NewMapping(report *sheet.Report, fields []string, choices []desk.FieldValue
 		m.Doubts = append(m.Doubts, newDoubtChoice(d))
 	}
 	for _, c := range report.Values {
-		card := valueCard{ValueColumn: c}
+		card := valueGroup{ValueColumn: c}
 		for _, v := range c.Values {
 			row := newValueChoice(c, v)
 			listed[row.Key] = true

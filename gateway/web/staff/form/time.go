@@ -14,7 +14,7 @@ var nightTime = regexp.MustCompile(`^[1-6]:\d\d$`)
 // PadNightTime turns a form's "5:00" into "05:00", which cannot be taken for the afternoon.
 func PadNightTime(clock string) string { return nightTime.ReplaceAllString(clock, "0$0") }
 
-// Weekdays returns the days in the order of the table, Monday first.
+// Weekdays returns the days of the week, Monday first.
 func Weekdays() []time.Weekday {
 	return []time.Weekday{time.Monday, time.Tuesday, time.Wednesday, time.Thursday, time.Friday, time.Saturday, time.Sunday}
 }

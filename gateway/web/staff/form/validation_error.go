@@ -9,8 +9,8 @@ import (
 	"refdesk/gateway/ops/adminops"
 )
 
-// ValidationError is a validation error: a message and the field it refers to. The template data of every
-// form embeds one.
+// ValidationError is a message about rejected input and the field it refers to. The template data
+// of every form embeds one.
 type ValidationError struct {
 	Error, Field string
 	status       int
@@ -41,10 +41,10 @@ func Unavailable(text string) ValidationError {
 	return ValidationError{Error: text, status: http.StatusServiceUnavailable}
 }
 
-// Status returns the HTTP status of the page that shows the form again, or 0 without a mistake.
+// Status returns the HTTP status of the page that shows the form again, or 0 if m is empty.
 func (m ValidationError) Status() int { return m.status }
 
-// Err returns the mistake as an error, or nil if there is none.
+// Err returns m as an error, or nil if m is empty.
 func (m ValidationError) Err() error {
 	if m.Error == "" {
 		return nil

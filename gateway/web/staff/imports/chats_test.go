@@ -43,8 +43,7 @@ func TestImportChats(t *testing.T) {
 		"Retention", "Reference keeps names and addresses for 90 days. 2 are older, and are imported without them.", "Ask an admin to extend the retention period of Reference")
 	lena.Get("/import/chats").AssertContains(t, http.StatusOK, "chats.csv is ready for review.")
 
-	// Her file is nobody else's, but for administrators, and she brings nothing into a department
-	// that isn't hers.
+	// Only she and admins can see her file, and she can import only into her own departments.
 	leo := addLead(l, "leo", "digital")
 	leo.Get(read.Location()).AssertContains(t, http.StatusSeeOther)
 	leo.PostAndFollow(read.Location(), "do", "import", "kind", "chats").AssertContains(t, http.StatusOK, "This file has already been imported or discarded.")

@@ -34,7 +34,7 @@ func TestAddressOnTheLibrarysServer(t *testing.T) {
 	l.As("ana").Get("/devices").AssertContains(t, http.StatusOK, "a.lima@library.example", "accept the contact request of desk@chat.desk.example")
 	v.PostAndFollow("/people/ana/address", "address", "").AssertContains(t, http.StatusOK, "at ana@library.example.", "yet to accept")
 
-	// Whoever has written from there waits on the list of people.
+	// A staff member who has written from that JID is listed on the Staff page for confirmation.
 	for _, account := range []string{"ben", "lena"} {
 		l.Do("", &desk.AwaitAddress{Account: account})
 	}

@@ -98,7 +98,7 @@ type replyChange struct {
 	command desk.Command
 }
 
-// changes validates the whole reply, so that a mistake in one language saves nothing, and returns
+// changes validates the whole reply, so that an error in one language saves nothing, and returns
 // the commands that store it. Deletions come first, to make room.
 func (s *savedReply) changes(all []*savedReply, owner string) ([]replyChange, error) {
 	stored := findReply(all, s.Name)

@@ -16,7 +16,7 @@ func SetDownloadHeaders(w http.ResponseWriter, name, contentType string) {
 	w.Header().Set("Content-Disposition", `attachment; filename="`+name+`"`)
 }
 
-// ExportWriteTimeout is the write deadline for each exported conversation.
+// ExportWriteTimeout is the write deadline for each part of a streamed export.
 const ExportWriteTimeout = time.Minute
 
 // AbortExport logs err and aborts the connection. Once the response has started, that is the only

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package session provides what all staff pages share: sign-in and session cookies, role checks,
-// CSRF protection, the page layout and error messages.
+// CSRF protection, the page layout, flash and error messages, downloads and access to admin
+// operations.
 //
 // Service accesses the store as the signed-in user (Identity), so desk.Can makes every permission
 // decision.

@@ -26,7 +26,7 @@ type annualData struct {
 	Topics              []topicForm
 }
 
-// AnnualSummary handles GET /figures/annual and /figures/annual.csv: the figures for the ACRL survey
+// AnnualSummary handles GET /figures/annual and /figures/annual.csv: the statistics for the ACRL survey
 // in the twelve months that start with "month" and "year". By default they end with this month.
 func (p *Pages) AnnualSummary(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	query, filter, err := p.parseStatsForm(r, who.Actor)

@@ -197,7 +197,7 @@ func fetchRawQuestions(t *testing.T, v *stafftest.Visitor) (all []rawQuestion) {
 	return all
 }
 
-// recomputeHeadlines follows docs/admin/statistics.md, and returns the figures in the page's order.
+// recomputeHeadlines follows docs/admin/statistics.md, and returns the values in the page's order.
 func recomputeHeadlines(t *testing.T, all []rawQuestion, from, to time.Time) []string {
 	t.Helper()
 	var questions, inTime, missed int
@@ -258,7 +258,7 @@ func recomputeAnnual(all []rawQuestion) []string {
 	return strings.Fields(fmt.Sprint(transactions, consultations, virtual, directional, unanswered, total, 0)) // no FAQ helped
 }
 
-// shownHeadlines returns the page's headline figures as bare numbers, with durations in seconds.
+// shownHeadlines returns the page's headline statistics as bare numbers, with durations in seconds.
 func shownHeadlines(p stafftest.Page) (values []string) {
 	for _, m := range regexp.MustCompile(`class="stats-number">([^<%]*)`).FindAllStringSubmatch(p.Body, -1) {
 		value := m[1]

@@ -80,7 +80,7 @@ func (p *Pages) showStats(w http.ResponseWriter, r *http.Request, who *session.I
 	})
 }
 
-// readStats computes the page's figures and tables.
+// readStats computes the page's statistics and tables.
 func (p *Pages) readStats(r *http.Request, who *session.Identity, query statsQuery, f desk.StatsFilter) (*statsData, error) {
 	release, err := p.AcquireStats(r) // as in ViewStats
 	if err != nil {

@@ -54,7 +54,7 @@ func (b *Browser) EvalStrings(expr string) []string {
 func (b *Browser) SignIn(account string) {
 	b.T.Helper()
 	b.Open("/sign-in")
-	b.Do(chromedp.Focus("#username")) // a page that nobody looks at may not have given it the focus by itself
+	b.Do(chromedp.Focus("#username")) // autofocus is unreliable in a background tab
 	b.Do(chromedp.KeyEvent(account+"\t"+Password+"\r"), chromedp.WaitNotPresent("#username"), chromedp.WaitVisible(".brand"))
 }
 

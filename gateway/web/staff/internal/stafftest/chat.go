@@ -30,7 +30,7 @@ func (v *Library) OpenChat(patron, name, question string) uint64 {
 	return r.Chat
 }
 
-// PostAsPatron posts a patron's line.
+// PostAsPatron posts a patron's chat message.
 func (v *Library) PostAsPatron(patron string, chat uint64, id, text string) desk.Result {
 	v.T.Helper()
 	r, err := v.Store.Do(context.Background(), desk.Request{
@@ -52,7 +52,7 @@ func (v *Library) Chat(n uint64) (chat *desk.Chat) {
 	return chat
 }
 
-// Transcript returns a chat's lines, each prefixed with its sender or "note".
+// Transcript returns a chat's messages, each prefixed with its sender or "note".
 func (v *Library) Transcript(n uint64) (out []string) {
 	v.T.Helper()
 	v.Read(func(rd desk.Reader) error {

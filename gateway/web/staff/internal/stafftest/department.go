@@ -18,7 +18,7 @@ type DepartmentData struct {
 
 	Waiting, Claimed, Missed uint64 // chats
 	Ticket, Mail             uint64 // a ticket of its staff with an answer
-	Question                 uint64 // a ticket that is nobody's yet
+	Question                 uint64 // an unassigned ticket
 }
 
 // FillDepartment adds the records to "reference", which most staff belong to, or to "digital", which

@@ -36,7 +36,7 @@ type FakeMailProvider struct {
 	L      **Library
 	Typed  []string
 	tested []string
-	Typing bool // somebody has typed the code
+	Typing bool // the user has entered the device code
 }
 
 func (p *FakeMailProvider) Accounts(r desk.Reader) []*desk.MailAccount {

@@ -151,7 +151,7 @@ func (s *Screen) Enter(with ...chromedp.Modifier) {
 	s.Key("Enter", "\r", with...)
 }
 
-// Say types a line into the field that has the focus, and sends it.
+// Say types a message into the focused field, and sends it.
 func (s *Screen) Say(text string) {
 	s.T.Helper()
 	s.Press(text)
