@@ -334,7 +334,7 @@ func (p *Pages) adminRoutes() []Route {
 		{post, "/people/{account}/address", admin, reauth(session.With(p.people.Person, p.people.SetAddress))},
 		{post, "/people/{account}/queues", admin, form(session.With(p.people.Person, p.people.SetPersonQueues))},
 		{post, "/people/{account}/invite", admin, reauth(p.people.InvitePerson)},
-		{post, "/people/{account}/second-step", admin, reauth(session.With(p.people.Person, p.account.EndTwoFactorOf))},
+		{post, "/people/{account}/second-step", admin, reauth(session.With(p.people.Person, p.people.EndTwoFactorOf))},
 		{post, "/people/{account}/disable", admin, p.people.DisablePerson},
 		{post, "/people/{account}/separate", admin, reauth(session.With(p.people.Person, p.people.SeparateIdentity))},
 		{post, "/people/{account}/namesake", admin, reauth(p.people.ResolveUsernameConflict)},

@@ -96,15 +96,3 @@ func (p *Pages) EndTwoFactor(w http.ResponseWriter, r *http.Request, who *sessio
 	}
 	return p.Done(w, r, session.TwoFactorPath, "Two-factor authentication is off. You can set it up again here.")
 }
-
-// EndTwoFactorOf handles POST /people/{account}/second-step, with which an admin resets two-factor
-// authentication for a user who has lost both phone and recovery codes.
-func (p *Pages) EndTwoFactorOf(
-	w http.ResponseWriter, r *http.Request, who *session.Identity, member *desk.Staff,
-) error {
-	if member.Account == who.Account {
-		return p.NotDone(w, r, session.TwoFactorPath, "Use this page to turn off your own two-factor authentication.")
-	}
-	message := member.Name + " signs in with only a password until they set up two-factor authentication again."
-	return p.Perform(w, r, who, &desk.RemoveSecondFactor{Account: member.Account}, "/people/"+member.Account, message)
-}

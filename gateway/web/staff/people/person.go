@@ -175,3 +175,15 @@ func (p *Pages) sendInvitation(w http.ResponseWriter, r *http.Request, who *sess
 
 	return p.showPerson(w, r, who, account, personData{Link: invitation.Link, Why: why}, nil)
 }
+
+// EndTwoFactorOf handles POST /people/{account}/second-step, with which an admin resets two-factor
+// authentication for a user who has lost both phone and recovery codes.
+func (p *Pages) EndTwoFactorOf(
+	w http.ResponseWriter, r *http.Request, who *session.Identity, member *desk.Staff,
+) error {
+	if member.Account == who.Account {
+		return p.NotDone(w, r, session.TwoFactorPath, "Use this page to turn off your own two-factor authentication.")
+	}
+	message := member.Name + " signs in with only a password until they set up two-factor authentication again."
+	return p.Perform(w, r, who, &desk.RemoveSecondFactor{Account: member.Account}, "/people/"+member.Account, message)
+}
