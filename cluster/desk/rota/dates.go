@@ -54,7 +54,7 @@ func ParseDate(text string) (desk.Day, error) { return ParseDateInOrder(text, Un
 // trailingTime matches a time of day after a date.
 var trailingTime = regexp.MustCompile(`[t ]\d{1,2}:\d{2}.*$`)
 
-// ParseDateInOrder parses a date whose order of day and month is known.
+// ParseDateInOrder is like ParseDate, but reads a numeric date such as 3/4/2027 in the given order.
 func ParseDateInOrder(text string, order DateOrder) (desk.Day, error) {
 	day, month := parseBothOrders(text)
 	switch {
@@ -302,7 +302,8 @@ func ParseTimestamp(text string, order DateOrder, zone *time.Location) (time.Tim
 	return time.Date(on.Year(), on.Month(), on.Day(), 0, minute, second, 0, zone), nil
 }
 
-// ParseUTCOffset parses an offset such as -0500.
+// ParseUTCOffset parses an offset in the form ±hhmm or ±hhmmss, such as -0500, and returns it in
+// seconds east of UTC. ok is false if it is malformed, or a day or more.
 func ParseUTCOffset(s string) (seconds int, ok bool) {
 	n, err := strconv.Atoi(strings.TrimLeft(s, "+-"))
 	if err != nil || len(s) < 5 {

@@ -102,7 +102,8 @@ func isStored(stored []desk.OpeningSpan, days []int, times TimeRange) bool {
 	return true
 }
 
-// DashPattern matches any Unicode dash with its surrounding spaces.
+// DashPattern matches any Unicode dash or minus sign with its surrounding spaces, so that callers can
+// normalise a range to a plain hyphen.
 var DashPattern = regexp.MustCompile(`[\s\p{Zs}]*[\p{Pd}−][\s\p{Zs}]*`)
 
 // spacedMeridiem matches the end of "9:00 am".
@@ -147,7 +148,8 @@ func parseDays(word string) ([]int, error) {
 	return out, nil
 }
 
-// ParseWeekday parses the name of a weekday.
+// ParseWeekday parses the name of a weekday, ignoring case and accents, and returns its number
+// (0 = Sunday). It accepts prefixes of three or more letters.
 func ParseWeekday(word string) (int, error) {
 	word = textutil.Fold(strings.Trim(word, "."))
 	for i, names := range dayAliases() {

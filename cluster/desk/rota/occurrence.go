@@ -67,7 +67,7 @@ func endsPreviousNight(d desk.Department, special []SpecialHours, day desk.Day, 
 	return slices.ContainsFunc(ScheduleOn(d, special, day-1).Hours, func(h Hours) bool { return h.To > minutesPerDay+shift.From })
 }
 
-// LoadZone returns a department's time zone.
+// LoadZone returns a department's time zone, or an error if its name is unknown.
 func LoadZone(d desk.Department) (*time.Location, error) {
 	zone, err := loadLocation(d.TimeZone)
 	if err != nil {

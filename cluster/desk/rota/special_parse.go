@@ -74,9 +74,13 @@ func specialLines(text string) iter.Seq2[int, string] {
 const timePattern = `\d\d?(?:[:.h]\d\d){0,2}(?: ?(?:[ap]\.m\.?|[ap]m\b|uhr\b|h\b))?`
 
 var (
-	longDash     = regexp.MustCompile(`([\d.]|[ap]m|\s)[–—−]|[–—−](\d)`)
+	longDash = regexp.MustCompile(`([\d.]|[ap]m|\s)[–—−]|[–—−](\d)`)
+
+	// HoursPattern matches a time range within text, such as "9-5pm" or "open 10:00 to 14:00". Its two
+	// groups are the start and the end. The dash must be an ASCII hyphen.
 	HoursPattern = regexp.MustCompile(`(?i)\b(?:(?:open|from|and) )*(` + timePattern + `)(?: ?- ?| to | until )(` + timePattern + `)`)
-	closedWord   = regexp.MustCompile(`(?i)\b(?:closed(?: all day)?|geschlossen|cerrad[oa]|gesloten|chius[oa])\b|\bfermée?`)
+
+	closedWord = regexp.MustCompile(`(?i)\b(?:closed(?: all day)?|geschlossen|cerrad[oa]|gesloten|chius[oa])\b|\bfermée?`)
 
 	// These find what a name must not hide: other dates, parts of a day, and being open.
 	rangeThenMonth = regexp.MustCompile(`(?i)\b\d\d? ?- ?\d\d? ` + monthPattern + `( day)?`)

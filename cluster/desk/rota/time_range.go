@@ -95,9 +95,6 @@ func nightSpellings(start, end int) string {
 	return out
 }
 
-// CouldBePM reports whether the time may be an afternoon one that lacks its pm.
-func (c ClockTime) CouldBePM() bool { return c.ambiguous() && !c.padded }
-
 // likelyTimes returns what a user of the 12-hour clock would mean by a range.
 func likelyTimes(a, b ClockTime, longDay bool) (start, end int) {
 	const midMorning = 10 * 60

@@ -58,7 +58,7 @@ func splitTimeLabel(label string) (from, to string) {
 		label = strings.TrimSuffix(inner, ")")
 	}
 
-	from, to = rota.SplitTimeRange(label)
+	from, to = splitTimeRange(label)
 	if rota.ParseClockTime(rota.ExpandClock(from)).Valid && rota.ParseClockTime(rota.ExpandClock(to)).Valid {
 		return rota.ExpandClock(from), rota.ExpandClock(to)
 	}
@@ -80,7 +80,7 @@ func Uses24HourClock(label string) bool {
 // hours without am or pm are daytime hours, unless the file uses the 24-hour clock.
 func GridStart(label string, uses24Hour bool) (minute uint16, doubtful bool, err error) {
 	from, to := splitTimeLabel(label)
-	from, _, warning := rota.ResolveMeridiem(from, to, uses24Hour)
+	from, _, warning := resolveMeridiem(from, to, uses24Hour)
 	start := rota.ParseClockTime(from)
 
 	switch {

@@ -228,7 +228,7 @@ func (imp *importer) readSchedule(row sheet.Row) schedule {
 	endDate, to := imp.readTime(row, "to")
 	switch {
 	case imp.timesInCells, imp.grid == "" && from+to == "":
-		from, to = rota.SplitTimeRange(row.Cell("times"))
+		from, to = splitTimeRange(row.Cell("times"))
 	case imp.grid == sheet.TimeHeading, from+to == "":
 		from, to = splitTimeLabel(row.Cell("times"))
 	}
@@ -361,7 +361,7 @@ func (imp *importer) parseSchedule(row sheet.Row, s schedule) (shift desk.Shift,
 	literal, nightErr := rota.ParseShiftTimes(s.from, s.to)
 	warning := ""
 	if overnight := dated && end == start+1; !overnight {
-		s.from, s.to, warning = rota.ResolveMeridiem(s.from, s.to, imp.uses24Hour)
+		s.from, s.to, warning = resolveMeridiem(s.from, s.to, imp.uses24Hour)
 	}
 
 	dates := []string{s.days, s.first, s.last, row.Cell("except")}
