@@ -70,7 +70,7 @@ func TestMailAccounts(t *testing.T) {
 	good.Version = 7
 	refused(do(boss, &desk.SetMailAccount{Account: good}), desk.Conflict, "account")
 
-	// A token that was renewed never replaces a sign-in that came meanwhile.
+	// A token refresh never overwrites a sign-in that happened meanwhile.
 	must(t, do(node, &desk.SetMailSecret{Account: "help", Replaces: 1, Secret: []byte("renewed")}))
 	must(t, do(boss, &desk.SetMailSecret{Account: "help", Secret: []byte("signed in")}))
 	refused(do(node, &desk.SetMailSecret{
@@ -86,7 +86,7 @@ func TestMailAccounts(t *testing.T) {
 		return err
 	}))
 
-	// A trouble is told once, to those who manage the desk; so is each of the days before a secret ends.
+	// Admins are notified once of each problem, and once of each warning that the secret expires.
 	for _, x := range []desk.ReportMailAccount{
 		{Problem: "no"}, {Problem: "still no"}, {}, {Days: 30}, {Days: 30}, {Days: 7}, {Problem: "again", Days: 7},
 	} {
@@ -124,8 +124,7 @@ func TestMailAccounts(t *testing.T) {
 	}))
 }
 
-// An account whose secret would go somewhere else has none any more, whoever changes it and by
-// whatever way.
+// A change that would send the secret to another server clears it, regardless of the actor.
 func TestMailSecretClearedOnServerChange(t *testing.T) {
 	own := desk.MailAccount{
 		ID:      "own",
@@ -183,8 +182,8 @@ func TestMailSecretClearedOnServerChange(t *testing.T) {
 	}
 }
 
-// A mailbox at Microsoft for which a person signs in is read once somebody has recognised it, and
-// again after it has become another one.
+// A Microsoft mailbox with a delegate's login is read only after an admin has confirmed it. Changing the
+// mailbox requires a new confirmation.
 func TestConfirmMailbox(t *testing.T) {
 	s := desktest.NewCurrentStore()
 	shared := desk.MailAccount{
@@ -215,7 +214,7 @@ func TestConfirmMailbox(t *testing.T) {
 		}
 	}
 
-	shared.Confirmed = true // counts for nothing here
+	shared.Confirmed = true // has no effect here
 	must(t, s.Admin(&desk.SetMailAccount{Account: shared}))
 	is := func() (a desk.MailAccount) {
 		t.Helper()
@@ -255,8 +254,8 @@ func TestConfirmMailbox(t *testing.T) {
 	}
 }
 
-// The account of the nodes' configuration is made by a node, and changed like the others. Its
-// departments write from their own addresses.
+// The configured account is created by a node, and edited like the others. Its departments send from
+// their own addresses.
 func TestConfiguredMailAccount(t *testing.T) {
 	s := desktest.NewCurrentStore()
 	own := desk.MailAccount{

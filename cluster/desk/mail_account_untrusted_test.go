@@ -10,7 +10,7 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-func TestTypedMailServers(t *testing.T) {
+func TestMailServersFromTheWebAreUntrusted(t *testing.T) {
 	l := &auditLog{t, desktest.NewCurrentStore()}
 	must(t, l.s.Admin(&desk.SetStaff{Staff: desk.Staff{
 		Account:    "rosa",

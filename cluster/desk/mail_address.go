@@ -102,10 +102,10 @@ func (t *Ticket) updateReplyTo(x *IngestMail) {
 	}
 }
 
-// acceptSuggestedAddresses adds the suggested addresses that the author of a reply selected, and reports whether
-// the requester changed. An address that may be the patron's becomes the requester and inherits
-// their wait. The previous requester, such as an office that forwarded the question, can then be
-// copied, and the reply counts for both.
+// acceptSuggestedAddresses adds the suggested addresses that the author of a reply selected, and reports
+// whether the requester changed. An address that may be the patron's becomes the requester and inherits
+// their wait. The previous requester, such as an office that forwarded the question, can then be copied,
+// and the reply counts for both.
 func (t *Ticket) acceptSuggestedAddresses(selected []string) (changed bool) {
 	for _, o := range t.Others {
 		switch {

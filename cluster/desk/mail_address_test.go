@@ -28,9 +28,9 @@ func (s *testStore) writeWith(from string, other desk.OtherAddress) desk.Result 
 	})
 }
 
-// TestOfferedAddress: an office forwards a question. Its writer gets nothing unless staff tick her;
-// then she is the patron, and nobody waits.
-func TestOfferedAddress(t *testing.T) {
+// TestSuggestedAddressNeedsSelection: an office forwards a question. Its author gets no reply unless
+// staff select her address. She then becomes the requester, and the reply ends the wait.
+func TestSuggestedAddressNeedsSelection(t *testing.T) {
 	office := "office@college.test"
 	mara := "mara@patron.test"
 	for name, tc := range map[string]struct {
@@ -60,8 +60,7 @@ func TestOfferedAddress(t *testing.T) {
 	}
 }
 
-// TestSharedAddressIsNoIdentity: those who write from one address are told apart by where they want
-// their answers.
+// TestSharedAddressIsNoIdentity: patrons who share a From address are told apart by their reply addresses.
 func TestSharedAddressIsNoIdentity(t *testing.T) {
 	s := newTestStore(t)
 	const service = "hello@service.test"

@@ -74,8 +74,8 @@ func (s *state) cancelMailTo(t *Ticket, old string) (result Result) {
 	return result
 }
 
-// cancelSystemMailTo stops a chat's unsent letters to an address. They are deleted, because a stored letter
-// would keep the patron from requesting the same one again.
+// cancelSystemMailTo stops a chat's unsent system emails to an address. They are deleted, because a
+// stored one would keep the patron from requesting the same one again.
 func (s *state) cancelSystemMailTo(chat uint64, address string) {
 	if chat == 0 {
 		return

@@ -10,7 +10,7 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestCopiesAreOneTicket sends two mails and says whether they are one question.
+// TestCopiesAreOneTicket ingests two emails and checks whether they count as one question.
 func TestCopiesAreOneTicket(t *testing.T) {
 	first := desk.IngestMail{
 		Group:     "reference",
@@ -71,8 +71,8 @@ func TestCopiesAreOneTicket(t *testing.T) {
 	}
 }
 
-// TestRepeatedQuestion: whoever repeats a question after it was closed wants to know more, and the same
-// short answer in two threads is two answers.
+// TestRepeatedQuestion: repeating a closed question opens a new ticket, and the same short reply in two
+// threads is not a duplicate.
 func TestRepeatedQuestion(t *testing.T) {
 	s := newTestStore(t)
 	ask := func(group, text string, about ...desk.MailCandidate) uint64 {
@@ -113,8 +113,8 @@ func TestRepeatedQuestion(t *testing.T) {
 	})
 }
 
-// A better copy lets a held mail in. If the ticket can take nobody else, the copy is kept all the
-// same, and the mail stays held.
+// A more trustworthy copy admits a held email. If the ticket is at its participant limit, the copy is
+// still stored, and the email stays held.
 func TestCopyOfHeldMailInAFullTicket(t *testing.T) {
 	s := newTestStore(t)
 	mail := desk.IngestMail{

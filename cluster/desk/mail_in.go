@@ -51,7 +51,7 @@ type CandidateKind string
 const (
 	ByReport    CandidateKind = "report"     // the desk's envelope address or Message-ID in a report
 	ByToken     CandidateKind = "token"      // a token in the recipient address
-	ByOwnID     CandidateKind = "own-id"     // it references a DirectMessage-ID of the desk's
+	ByOwnID     CandidateKind = "own-id"     // it references a Message-ID of the desk's
 	ByForeignID CandidateKind = "foreign-id" // it references an earlier incoming email
 	ByRef       CandidateKind = "ref"        // a token in the quoted text
 	BySubject   CandidateKind = "subject"    // [#57]: proves nothing
@@ -85,7 +85,7 @@ type MailReport struct {
 // majority of the nodes. Apply resolves the candidates, following merges, to choose the ticket. It
 // is idempotent on Group and DedupeKey, without expiry.
 //
-// The reply's Value is the outcome: "new", "linked" (new, linked to another), "entry", "held",
+// The result's Value is the outcome: "new", "linked" (new, linked to another), "entry", "held",
 // "note", "answer", "spam", "variant", "report" or "own". Ticket and Entry give the location.
 type IngestMail struct {
 	Group       string // the group of mailboxes within which threads are matched

@@ -65,7 +65,7 @@ func (m *MailOut) entries() []IndexEntry {
 	return append(out, IndexEntry{byMessage, string(key("").word(m.MessageID))})
 }
 
-// reply is the reply to a command about the mail: its Value is the mail's state.
+// reply returns the result of a command about the email. Its Value is the email's state.
 func (m *MailOut) reply() Result {
 	return Result{Ticket: m.Ticket, Entry: m.Entry, Mail: m.ID, Value: string(m.State)}
 }
@@ -82,7 +82,7 @@ func (m *MailOut) isFinal() bool {
 	return m.State == OutSent || m.State == OutFailed || m.State == OutUndone
 }
 
-// queueMail assigns a DeskID to a new email and adds it to the outbox.
+// queueMail assigns an ID to a new email and adds it to the outbox.
 func (s *state) queueMail(m MailOut) *MailOut {
 	s.meta.Mail++
 	m.ID = s.meta.Mail

@@ -48,7 +48,7 @@ func (r Reader) MailOut(id uint64) (*MailOut, error) {
 	return m, err
 }
 
-// SystemMailByID returns the notification email queued under a DirectMessage-ID, or NotFound. Nodes only.
+// SystemMailByID returns the notification email queued under a Message-ID, or NotFound. Nodes only.
 func (r Reader) SystemMailByID(messageID string) (*MailOut, error) {
 	if err := r.authorize(NodeOperations, AccessObject{}); err != nil {
 		return nil, err
@@ -71,7 +71,7 @@ func (r Reader) TicketMails(ticket uint64) ([]*MailOut, error) {
 	return slices.DeleteFunc(found, func(m *MailOut) bool { return m.Purpose == MailStaff || m.isDigest() }), nil
 }
 
-// TicketOfMail returns the ticket that contains the received email with a DirectMessage-ID, or 0. Nodes
+// TicketOfMail returns the ticket that contains the received email with a Message-ID, or 0. Nodes
 // only.
 func (r Reader) TicketOfMail(messageID, group string) uint64 {
 	if r.authorize(NodeOperations, AccessObject{}) != nil {

@@ -280,7 +280,7 @@ func (s *state) sameMessageID(x *IngestMail) []*mailID {
 	return find[mailID](s, Range{Prefix: string(key("").word(x.MessageID)), Limit: 10})
 }
 
-// rememberMail records which entry has the mail with a DirectMessage-ID.
+// rememberMail records which entry has the mail with a Message-ID.
 func (s *state) rememberMail(x *IngestMail, ticket, entry uint64) {
 	if x.MessageID != "" && get[mailID](s, mailIDKey(x.MessageID, x.Group)) == nil {
 		put(s, &mailID{

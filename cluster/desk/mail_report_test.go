@@ -29,8 +29,8 @@ func (s *testStore) deliver(answer desk.Result) uint64 {
 	return id
 }
 
-// TestBounceToTheReplyAddress: a bounce that names no mail of ours, only its ticket, has the patron
-// wait again since they asked.
+// TestBounceToTheReplyAddress: a bounce that identifies only the ticket, and none of its emails, resumes
+// the patron's original wait.
 func TestBounceToTheReplyAddress(t *testing.T) {
 	bea := "bea@patron.test"
 	col := "col@patron.test"

@@ -56,7 +56,7 @@ func (s *state) setMailState(m *MailOut, state MailState) Result {
 }
 
 // ClaimMail claims an email for sending by the leader of Term, taking over any earlier leader's
-// claim. An email left in OutDataSent becomes OutOutcomeUnknown (see the reply's Value). The leader then
+// claim. An email left in OutDataSent becomes OutOutcomeUnknown (see the result's Value). The leader then
 // searches the Sent folder and proposes either MailSent or ClaimMail with Again.
 type ClaimMail struct {
 	ID    uint64

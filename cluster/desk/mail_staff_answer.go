@@ -61,7 +61,7 @@ type StaffFile struct {
 // From is the staff member's address, the provider authenticated it, and they may reply to the
 // ticket. Otherwise it becomes a note with the reason.
 //
-// The reply's Value is as for IngestMail.
+// The result's Value is as for IngestMail.
 type IngestStaffMail struct {
 	Mail    IngestMail // Text excludes the quoted notification
 	Ticket  uint64

@@ -117,7 +117,7 @@ func (r Reader) StaffNotices(limit int) []*StaffNotice {
 	return scanAuthorized[StaffNotice](r, NodeOperations, Range{Limit: limit})
 }
 
-// NotificationBody returns the stored notification with a DirectMessage-ID, or nil if it has expired or its
+// NotificationBody returns the stored notification with a Message-ID, or nil if it has expired or its
 // ticket has lost text since. Nodes only.
 func (r Reader) NotificationBody(messageID string) []byte {
 	if r.authorize(NodeOperations, AccessObject{}) != nil {

@@ -101,8 +101,8 @@ func (s *staffShop) notices() (told []string) {
 	return told
 }
 
-// TestStaffAnswerByMail: an answer by e-mail is the writer's own, with the hold, the undo and the
-// files of one that was written on the page.
+// TestStaffAnswerByMail: an emailed reply is attributed to its author, and has the same undo period and
+// attachments as one from the ticket page.
 func TestStaffAnswerByMail(t *testing.T) {
 	s := newStaffShop(t)
 	n := s.ingest("p@patron.test", "reference")
@@ -174,7 +174,7 @@ func TestStaffAnswerByMail(t *testing.T) {
 	})
 }
 
-// TestStaffMailNotSent: what is not in order becomes a note that says why. Its writer is told, or else
+// TestStaffMailNotSent: a refused reply becomes a note with the reason. Its author is notified, or else
 // the owner of the reply address.
 func TestStaffMailNotSent(t *testing.T) {
 	s := newStaffShop(t)
@@ -226,8 +226,8 @@ func TestStaffMailNotSent(t *testing.T) {
 	}
 }
 
-// TestStaffMailOfMergedTicket: an answer by e-mail goes to whom the e-mail that it answers has
-// named, and not to another patron whose ticket was merged with theirs.
+// TestStaffMailOfMergedTicket: an emailed reply goes to the recipients that the notification listed, and
+// not to the patron of a merged ticket.
 func TestStaffMailOfMergedTicket(t *testing.T) {
 	s := newStaffShop(t)
 	n := s.ingest("p@patron.test", "reference")
@@ -246,8 +246,7 @@ func TestStaffMailOfMergedTicket(t *testing.T) {
 	})
 }
 
-// TestStaffMailOfClosedTicket: who answers a closed ticket on its page opens it again, and so does
-// an answer by e-mail.
+// TestStaffMailOfClosedTicket: an emailed reply reopens a closed ticket, like one from the ticket page.
 func TestStaffMailOfClosedTicket(t *testing.T) {
 	s := newStaffShop(t)
 	n := s.ingest("p@patron.test", "reference")

@@ -29,12 +29,12 @@ type SystemMail struct {
 	ID      string // alphanumeric idempotency key; "" = generate one
 	Chat    uint64 // the chat that it is about, and is erased with; 0 = none
 
-	// Deadline is when the link or code in the letter stops working. If the letter is still queued
-	// then, it expires. 0 = the default, see MailOut.Stale.
+	// Deadline is when the link or code in the email stops working. If the email is still queued then, it
+	// expires. 0 = the default, see MailOut.Stale.
 	Deadline Time
 }
 
-// QueueSystemMail adds an email outside any ticket to the outbox. The reply's Mail is its ID. Reading
+// QueueSystemMail adds an email outside any ticket to the outbox. The result's Mail is its ID. Reading
 // it requires ManageStaff.
 type QueueSystemMail struct {
 	To        string
@@ -68,7 +68,7 @@ func (x *QueueSystemMail) apply(s *state) (Result, error) {
 	return m.reply().and(s.emit(Event{Kind: MailQueued, Ref: m.ID})), nil
 }
 
-// notificationByID returns the notice or staff notification with a DirectMessage-ID, or nil.
+// notificationByID returns the notice or staff notification with a Message-ID, or nil.
 func notificationByID(src ReadTx, messageID string) *MailOut {
 	m := scanFirst[MailOut](src, Range{Index: byMessage, Prefix: string(key("").word(messageID))})
 	if m == nil || (m.Purpose != MailNotice && m.Purpose != MailStaff) {

@@ -19,9 +19,9 @@ func notice() *desk.QueueSystemMail {
 	}
 }
 
-// TestNotice: a mail without a ticket goes the way of every other mail, is read by those who manage
-// staff, and is forgotten when what it may open holds no more.
-func TestNotice(t *testing.T) {
+// TestSystemMail: an email without a ticket is sent like any other, is readable with ManageStaff, and is
+// deleted once any link in it has expired.
+func TestSystemMail(t *testing.T) {
 	s := desktest.NewCurrentStore()
 	if err := errors.Join(s.Library(), s.Admin(&desk.SetStaff{New: true, Staff: desk.Staff{
 		Account: "root", Name: "Root", PublicName: "Root", Role: desk.RoleAdmin,
@@ -133,7 +133,7 @@ func TestNotice(t *testing.T) {
 	}
 }
 
-func TestNoticeRefusals(t *testing.T) {
+func TestSystemMailRefusals(t *testing.T) {
 	s := desktest.NewCurrentStore()
 	for field, edit := range map[string]func(*desk.QueueSystemMail){
 		"to":         func(x *desk.QueueSystemMail) { x.To = "a\r\nBcc: b" },

@@ -73,7 +73,7 @@ func TestFileWhoseNameWasRedactedAtLevel8IsNotServed(t *testing.T) {
 	}
 }
 
-// Below level 7, retention masked the lines of a missed NoStore chat instead of deleting them.
+// Below level 7, retention masked the messages of a missed NoStore chat instead of deleting them.
 func TestMaskedNoStoreChatIsDeletedAfterUpgrade(t *testing.T) {
 	s := newTestStore(t)
 	must(t, s.Connect("ana"))

@@ -102,9 +102,9 @@ func TestIdleExemptionEndsWithUpgrade(t *testing.T) {
 	p.assertAccounts("91 days after the upgrade", "ana disabled, ben operator, ", "ana", "ben")
 }
 
-// TestAccountsThatADirectoryTookOver are found by the conversion, go on working, and are
-// confirmed or separated.
-func TestAccountsThatADirectoryTookOver(t *testing.T) {
+// TestUpgradeRecordsUsernameConflicts: the migration records a username conflict for each. They keep
+// working until an admin confirms or unlinks them.
+func TestUpgradeRecordsUsernameConflicts(t *testing.T) {
 	s := desktest.NewCurrentStore()
 	must(t, s.Library())
 	run := func(commands ...desk.Command) {

@@ -11,9 +11,9 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// The tests in old_*_test.go need records of a level below Floor, for which there are no rules. They
-// build a desk with today's commands, edit what the old rules would have stored differently, and call
-// upgradeFrom. Package compat tests the data that the releases really wrote.
+// The tests in migrate_old_*_test.go need records of a level below Floor, for which there are no rules.
+// They build a desk with today's commands, edit what the old rules would have stored differently, and
+// call upgradeFrom. Package compat tests the data that the releases really wrote.
 
 // upgradeFrom rewinds a desk to an earlier level, converts it and raises it to the current one. It does
 // nothing for that level itself.

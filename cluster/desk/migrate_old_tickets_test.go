@@ -382,7 +382,7 @@ func TestSpamBlockIsPerDepartment(t *testing.T) {
 }
 
 // TestTicketsKeepTheirStatesInAnUpgrade converts a desk of level 3 with tickets in all states.
-// Closed ones whose patrons wrote last are named once.
+// Closed tickets whose patron wrote last are listed once as overlooked.
 func TestTicketsKeepTheirStatesInAnUpgrade(t *testing.T) {
 	s := newTestStore(t)
 	closeIt := func(n uint64) { // without "no answer needed", which level 3 did not ask for
@@ -444,7 +444,7 @@ func TestTicketsKeepTheirStatesInAnUpgrade(t *testing.T) {
 	named(thanks)
 	s.do(ana, &desk.DismissOverlooked{})
 	named()
-	// What happens next goes by the rule.
+	// Later commands follow the current rules.
 	s.do(ana, &desk.UndoReply{Ticket: pending, Entry: 3})
 	s.assertRefused(ana, &desk.SetTicketState{Ticket: fresh, State: desk.TicketClosed}, desk.Conflict)
 	s.view(ana, func(r desk.Reader) {

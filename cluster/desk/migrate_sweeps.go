@@ -53,8 +53,8 @@ func (s *state) findOldAdditions() int {
 		}
 
 		last := get[ChatMessage](s, chatMessageKey(chat.Number, chat.MessageCount))
-		lateLine := last != nil && (chat.NoStore || pastRetention(chat.Department, chat.Opened, last.At))
-		if lateLine || chat.Name != "" || chat.Email != "" {
+		lateMessage := last != nil && (chat.NoStore || pastRetention(chat.Department, chat.Opened, last.At))
+		if lateMessage || chat.Name != "" || chat.Email != "" {
 			s.addOldAddition(chat.Number)
 		}
 		return false
@@ -86,7 +86,8 @@ func (s *state) sweepOldTicketText() int {
 }
 
 // sweepOldOptOuts gives the tickets from before featureInheritedOptOut their Origin, where a record proves
-// it, and deletes the text that masked ones have kept despite an opt-out. It returns the number of records read.
+// it, and deletes the text that masked ones have kept despite an opt-out. It returns the number of
+// records read.
 func (s *state) sweepOldOptOuts() int {
 	if !s.has(featureInheritedOptOut) {
 		return 0

@@ -11,8 +11,8 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// One node makes the backup, whoever else wants to; the last good one is remembered, and a trouble
-// is told once.
+// Only one node can claim a backup. The last successful one is recorded, and admins are notified once of
+// each problem.
 func TestNightlyBackups(t *testing.T) {
 	s := desktest.NewCurrentStore()
 	must(t, s.Library())

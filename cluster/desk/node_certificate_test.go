@@ -10,8 +10,7 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// What one node keeps for the certificate all have, one of them at a time orders it, and nobody
-// else reads it.
+// All nodes share the ACME storage, only one at a time holds the lock, and no other actor can read it.
 func TestSharedCertificateStorage(t *testing.T) {
 	s := desktest.NewCurrentStore()
 	must(t, s.Library())

@@ -13,8 +13,8 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// TestKeyRotationIsSequential: none before all have it, the one that is named last after all
-// others, and only then does the new authority count.
+// TestKeyRotationIsSequential: no node switches until all have stored the key, the designated node
+// switches last, and only then is the new CA installed.
 func TestKeyRotationIsSequential(t *testing.T) {
 	s := desktest.NewCurrentStore()
 	must(t, s.Library())
@@ -70,17 +70,17 @@ func TestKeyRotationIsSequential(t *testing.T) {
 		turns = append(turns, turn())
 		must(t, confirm(turns[len(turns)-1], true))
 	}
-	must(t, s.Admin(&desk.RemoveNode{Node: "n3"})) // it died for ever
+	must(t, s.Admin(&desk.RemoveNode{Node: "n3"})) // it is permanently down
 	turns = append(turns, turn())
 	if cert := caOf(t, s); cert != "old" {
-		t.Errorf("the authority is %q while n0 has the old key", cert)
+		t.Errorf("the CA is %q while n0 has the old key", cert)
 	}
 	must(t, confirm("n0", true))
 	if want := []string{"n1", "n2", "n0"}; !slices.Equal(turns, want) || turn() != "over" {
 		t.Errorf("they changed in the order %v, want %v; then %s", turns, want, turn())
 	}
 	if cert := caOf(t, s); cert != "new" {
-		t.Errorf("the authority is %q in the end", cert)
+		t.Errorf("the CA is %q in the end", cert)
 	}
 	must(t, s.View(context.Background(), desk.NodeActor("n0"), func(r desk.Reader) error {
 		k, err := r.DeskKey(first)
@@ -94,7 +94,7 @@ func TestKeyRotationIsSequential(t *testing.T) {
 	must(t, begin(second))
 }
 
-// TestRemovingPendingNodeEndsKeyRotation: nobody waits for a node that is gone.
+// TestRemovingPendingNodeEndsKeyRotation: the rotation does not wait for a removed node.
 func TestRemovingPendingNodeEndsKeyRotation(t *testing.T) {
 	s := desktest.NewCurrentStore()
 	must(t, s.Library())
@@ -107,7 +107,7 @@ func TestRemovingPendingNodeEndsKeyRotation(t *testing.T) {
 	must(t, s.Admin(&desk.ConfirmDeskKey{Node: "n0", Hash: hash, Using: true}))
 	must(t, s.Admin(&desk.RemoveNode{Node: "n1"}))
 	if cert := caOf(t, s); cert != "new" {
-		t.Errorf("the authority is %q", cert)
+		t.Errorf("the CA is %q", cert)
 	}
 }
 

@@ -137,7 +137,7 @@ type ca struct {
 func (a *ca) table() Table { return "authority" }
 func (a *ca) key() key     { return "desk" }
 
-// SetCA sets the desk's certificate authority. It is only replaced together with the desk's key.
+// SetCA sets the desk's CA. It is only replaced together with the desk's key.
 type SetCA struct {
 	Cert []byte // PEM
 	Key  []byte // sealed with the desk's key

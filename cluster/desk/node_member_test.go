@@ -104,7 +104,7 @@ func TestClusterCAIsSetOnce(t *testing.T) {
 	must(t, s.View(context.Background(), desk.NodeActor("n0"), func(r desk.Reader) error {
 		cert, key, err := r.CA()
 		if !bytes.Equal(cert, []byte("c")) || !bytes.Equal(key, []byte("k")) {
-			t.Errorf("Authority() = %q, %q, want c, k", cert, key)
+			t.Errorf("CA() = %q, %q, want c, k", cert, key)
 		}
 		return err
 	}))

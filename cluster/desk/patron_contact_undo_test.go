@@ -8,7 +8,7 @@ import (
 	"refdesk/cluster/desk"
 )
 
-func TestUndoLookUpEmail(t *testing.T) {
+func TestUndoContactPatronEmail(t *testing.T) {
 	patron := desk.PatronActor("token")
 	nothing := func(*testStore) {}
 	claim := func(s *testStore) { s.do(ana, &desk.ClaimChat{Chat: 1}) }

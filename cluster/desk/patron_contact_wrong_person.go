@@ -10,9 +10,10 @@ import (
 // WrongPerson is the TicketEntry.What that records MarkWrongPerson.
 const WrongPerson = "wrong-person"
 
-// MarkWrongPerson records that the email of ContactPatron went to a namesake. It unlinks the ticket from
-// the chat, and cancels the email if that is still possible. Otherwise the ticket keeps its status,
-// because the namesake may have asked something. The reply's Chat is set if it needs follow-up again.
+// MarkWrongPerson records that the email of ContactPatron went to another person with the same name. It
+// unlinks the ticket from the chat, and cancels the email if that is still possible. Otherwise the ticket
+// keeps its status, because the recipient may have asked something. The result's Chat is set if it needs
+// follow-up again.
 //
 // It fails with NotFound "chat" unless Chat is one of Reader.LookedUpChats.
 type MarkWrongPerson struct {
@@ -47,7 +48,7 @@ func (x *MarkWrongPerson) apply(s *state) (Result, error) {
 	link.BeforeContact = settledWait{}
 	put(s, link)
 
-	if own := s.loadTicket(link.Ticket); own.Origin != 0 { // the namesake has not opted out
+	if own := s.loadTicket(link.Ticket); own.Origin != 0 { // the actual recipient has not opted out
 		own.Origin = 0
 		put(s, own)
 	}

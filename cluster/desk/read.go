@@ -5,10 +5,10 @@ package desk
 import "cmp"
 
 // Reader queries a consistent snapshot on behalf of an actor. Records that the actor may not read
-// are NotFound or omitted from lists. Its methods are in read_*.go or next to the records that they
+// are NotFound or omitted from lists. Its methods are in *_read.go or next to the records that they
 // return. It is small: pass it by value.
 //
-// Methods return only errors that a caller may want to handle. Storage errors (see Source), and
+// Methods return only errors that a caller may want to handle. Storage errors (see ReadTx), and
 // queries that this kind of actor may never make, fail the whole View instead.
 type Reader struct {
 	src     ReadTx

@@ -9,8 +9,8 @@ import (
 	"testing"
 )
 
-// A store makes the indexes that a type declares: a record has rows in no others, and a store can
-// ask for them.
+// A store creates only the indexes that a type declares, so a record must have rows in no others, and
+// must be able to list its rows.
 func TestRecordsHaveRowsInDeclaredIndexesOnly(t *testing.T) {
 	for _, kind := range recordTypes {
 

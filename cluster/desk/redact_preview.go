@@ -227,8 +227,8 @@ func (r Reader) maySeeText(in record, text string) bool {
 		return err == nil
 	}
 	readsChat := func(number uint64) bool {
-		_, lines, _ := r.chat(number)
-		return lines
+		_, readsMessages, _ := r.chat(number)
+		return readsMessages
 	}
 
 	switch x := in.(type) {

@@ -49,7 +49,7 @@ func (s *state) rewriteDraft(d *Draft, rewrite func(string) string) bool {
 	return changed
 }
 
-// redactRemarks removes a phrase from what staff wrote in a chat outside its lines: held texts, and the
+// redactRemarks removes a phrase from what staff wrote in a chat outside its messages: held texts, and the
 // reasons for a transfer and for urgency. It reports whether any had it.
 func (s *state) redactRemarks(chat *Chat, p mask.Phrase) (found bool) {
 	redact := func(in record, text *string) {

@@ -23,15 +23,15 @@ func TestRedactionSpansDraftLines(t *testing.T) {
 	s.assertKept(true, "Dear Mia,\ntry [redacted]")
 }
 
-func TestRemovedLineLeavesOtherLinesOfForward(t *testing.T) {
+func TestRedactedMessageLeavesOtherMessagesOfForward(t *testing.T) {
 	s := newStoreAtLevel(t, desk.Level)
 	must(t, s.Connect("ana"))
 	chat := s.claimNewChat(miaAddress)
 	s.postLine(ana, chat, "The book is ok to keep.")
-	line := s.do(ana, &desk.PostChatMessage{Chat: chat, Text: "ok"}).MessageNumber
+	number := s.do(ana, &desk.PostChatMessage{Chat: chat, Text: "ok"}).MessageNumber
 	s.forwardAll(s.do(ana, &desk.OpenTicket{Chat: chat}).Ticket)
 
-	s.do(ana, &desk.RedactChatMessage{Chat: chat, MessageNumber: line})
+	s.do(ana, &desk.RedactChatMessage{Chat: chat, MessageNumber: number})
 	s.assertKept(true, "Library: The book is ok to keep.\nLibrary: [redacted]")
 }
 

@@ -18,7 +18,7 @@ const (
 )
 
 // Expire removes expired records, and masks personal data in chats and tickets whose retention
-// period is over. The leader proposes it hourly, and repeats it immediately while the reply's Value
+// period is over. The leader proposes it hourly, and repeats it immediately while the result's Value
 // is "more".
 type Expire struct{}
 
@@ -263,7 +263,7 @@ func (s *state) purge(chat *Chat) Result {
 	return s.deleteContent(chat)
 }
 
-// deleteContent deletes a chat's lines and files, and anonymises it.
+// deleteContent deletes a chat's messages and files, and anonymises it.
 func (s *state) deleteContent(chat *Chat) Result {
 	removeAll[ChatMessage](s, Range{Prefix: string(chatKey(chat.Number))})
 	s.removeFiles(chat.Number)

@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-// TestEveryRecordHasRetentionRule: whoever adds a table says how long its records stay, and why.
+// TestEveryRecordHasRetentionRule: every table must declare its retention period and the reason for it.
 func TestEveryRecordHasRetentionRule(t *testing.T) {
 	terms := RetentionRules()
 	for i, x := range Tables() {

@@ -13,7 +13,7 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// Each Expire masks a bounded number; the leader goes on while there are more, and nothing is forgotten.
+// Each Expire masks a bounded number of chats. Repeating it while there are more masks them all.
 func TestChatsAreMaskedInBatches(t *testing.T) {
 	const many = 120
 	s := desktest.NewCurrentStore()
@@ -96,7 +96,7 @@ func TestChatsAreMaskedInBatches(t *testing.T) {
 	must(t, s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
 		for i := range many {
 			if chat, err := r.Chat(uint64(i + 1)); err != nil || chat.MessageCount != 0 {
-				return fmt.Errorf("after eleven years chat %d has %d lines: %w", i+1, chat.MessageCount, err)
+				return fmt.Errorf("after eleven years chat %d has %d messages: %w", i+1, chat.MessageCount, err)
 			}
 		}
 		return nil

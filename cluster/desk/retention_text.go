@@ -86,7 +86,7 @@ func (s *state) forgetDrafts(t *Ticket) {
 // expireTexts removes the text of chats and tickets that ended years ago. It keeps the fields
 // needed for statistics.
 func (s *state) expireTexts() int {
-	lines, more := removeTexts(s, (*Chat).EndTime, func(m *ChatMessage) uint64 { return m.Seq }, func(chat *Chat) Event {
+	messages, more := removeTexts(s, (*Chat).EndTime, func(m *ChatMessage) uint64 { return m.Seq }, func(chat *Chat) Event {
 		chat.MessageCount = 0
 		chat.Comment = ""
 		return Event{Chat: chat.Number, Department: chat.Department}
@@ -101,10 +101,10 @@ func (s *state) expireTexts() int {
 		return batchRecords
 	}
 
-	return lines + entries
+	return messages + entries
 }
 
-// removeTexts removes the lines or entries of the next batch of chats or tickets whose text has
+// removeTexts removes the messages or entries of the next batch of chats or tickets whose text has
 // expired. clear resets the chat or ticket itself, and returns an event that identifies it.
 // removeTexts returns the number of records changed, and whether there may be more.
 func removeTexts[C, L any, PC recordPointer[C], PL recordPointer[L]](
@@ -148,7 +148,8 @@ func clearTicketText(t *Ticket) Event {
 	return Event{Ticket: t.Number, Department: t.Department}
 }
 
-// emitGone tells the search index which lines to remove, with an event for each run of consecutive seqs.
+// emitGone tells the search index which messages to remove, with an event for each run of consecutive
+// seqs.
 func (s *state) emitGone(e Event, seqs []uint64) {
 	e.Kind = ConversationGone
 	for i := 0; i < len(seqs); {

@@ -13,9 +13,9 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// TestRetentionRemovesAllPatronData: once the terms of a chat and of a ticket are over, no record
-// has the patron's address or name, whatever they did. Years later nothing of what was said is
-// left, and the figures are as before.
+// TestRetentionRemovesAllPatronData: after the retention periods of a chat and a ticket, no record has
+// the patron's address or name, whatever they did. Years later the text is gone too, and the statistics
+// are unchanged.
 func TestRetentionRemovesAllPatronData(t *testing.T) {
 	s := desktest.NewCurrentStore()
 	must(t, s.Library())
@@ -120,7 +120,7 @@ func TestRetentionRemovesAllPatronData(t *testing.T) {
 		t.Errorf("after two years it is still in %v", in)
 	}
 	if c, k := stats(); c != chats || k != tickets || c == 0 || k == 0 {
-		t.Errorf("figures: %d chats and %d tickets, before %d and %d", c, k, chats, tickets)
+		t.Errorf("statistics: %d chats and %d tickets, before %d and %d", c, k, chats, tickets)
 	}
 
 	must(t, s.Read(func(src desk.ReadTx) error {

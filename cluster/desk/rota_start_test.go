@@ -26,8 +26,8 @@ func staffOnShift(t *testing.T, s *desktest.Store) string {
 	return strings.Join(out, " ")
 }
 
-// TestDisconnectEndsRotaGrace loses a connection while somebody stays on without a shift: for a moment,
-// then for longer.
+// TestDisconnectEndsRotaGrace disconnects a staff member during their grace period: briefly, then for
+// longer.
 func TestDisconnectEndsRotaGrace(t *testing.T) {
 	s := desktest.NewCurrentStore()
 	admin := func(commands ...desk.Command) {

@@ -9,9 +9,9 @@ import (
 	"strings"
 )
 
-// SavedReply is a saved reply. It may contain placeholders, written {name} or {name|fallback}, which
-// are filled in when it is sent. A name with a language suffix, such as greeting.es, marks a
-// translation of the reply without the suffix.
+// SavedReply is a named text that staff can insert in a chat or ticket. It may contain placeholders,
+// written {name} or {name|fallback}, which are filled in when it is sent. A name with a language suffix,
+// such as greeting.es, marks a translation of the reply without the suffix.
 type SavedReply struct {
 	Owner string `departure:"own"` // account; "" = shared by the whole desk, "#id" = shared within a library
 	Name  string
@@ -122,7 +122,8 @@ func savedReplyObject(src ReadTx, owner string) AccessObject {
 	return AccessObject{Departments: []string{}}
 }
 
-// sharedSavedReplyOwner returns the SavedReply.Owner of a library's shared replies, or of desk-wide ones for "".
+// sharedSavedReplyOwner returns the SavedReply.Owner of a library's shared replies, or of desk-wide ones
+// for "".
 func sharedSavedReplyOwner(library string) string {
 	if library == "" {
 		return ""
@@ -198,8 +199,8 @@ func (r Reader) SavedReplies(account string) ([]*SavedReply, error) {
 	return r.savedReplies(account, libraries, ""), nil
 }
 
-// SavedRepliesFor is like Canned for the actor, but uses the library of a chat or ticket instead of the
-// actor's own.
+// SavedRepliesFor is like SavedReplies for the actor, but uses the library of a chat or ticket instead of
+// the actor's own.
 func (r Reader) SavedRepliesFor(number uint64) ([]*SavedReply, error) {
 	if department := r.departmentOf(number); department == "" || department == PracticeDepartment {
 		return r.SavedReplies(r.who.ID)

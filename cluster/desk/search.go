@@ -65,11 +65,11 @@ type SearchHit struct {
 	Title, Text Excerpt           // from the best-matching part
 	Messages    []MatchingMessage // the best matches, in chronological order
 	Details     []MatchingMessage // matches outside the messages, such as in a custom field or a Cc address
-	Replies     []MatchingMessage // the staff's messages after the patron's question; some may be in Lines too
+	Replies     []MatchingMessage // the staff's messages after the patron's question; some may be in Messages too
 	Reply       *MatchingMessage  // the most informative of Replies, for callers that show only one
 }
 
-// MatchingMessage is a line or an entry that matches.
+// MatchingMessage is a chat message or ticket entry that matches.
 type MatchingMessage struct {
 	At   Time
 	Text Excerpt
@@ -116,7 +116,7 @@ type FacetCount struct {
 // SuggestedAnswerSource is the source of a suggested answer.
 type SuggestedAnswerSource string
 
-// The kinds of proposals.
+// The sources of suggested answers.
 const (
 	SuggestedFAQ        SuggestedAnswerSource = "faq"
 	SuggestedStaffFAQ   SuggestedAnswerSource = "staff-faq" // to be read, not sent; it has no Text
@@ -125,7 +125,7 @@ const (
 	SuggestedHelp       SuggestedAnswerSource = "help"      // advice for staff, not an answer: the patron may be in danger
 )
 
-// SuggestedAnswer is a suggested answer to a patron's question.
+// SuggestedAnswer is a text that search offers staff as a possible answer to a patron's question.
 type SuggestedAnswer struct {
 	Kind   SuggestedAnswerSource
 	Title  string // the question that it answers, or the name of the saved reply

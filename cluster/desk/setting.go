@@ -39,8 +39,8 @@ func (x *SetSetting) apply(s *state) (Result, error) {
 		return Result{}, refuseField(Invalid, FieldSetting)
 	}
 
-	if clock, ok := strings.CutPrefix(v.Name, TimeoutPrefix); ok && v.Value != "" {
-		known := slices.ContainsFunc(Timeouts(), func(i TimeoutInfo) bool { return i.Name == clock })
+	if timeout, ok := strings.CutPrefix(v.Name, TimeoutPrefix); ok && v.Value != "" {
+		known := slices.ContainsFunc(Timeouts(), func(i TimeoutInfo) bool { return i.Name == timeout })
 		if d, err := time.ParseDuration(v.Value); err != nil || d <= 0 || !known {
 			return Result{}, refuseField(Invalid, v.Name)
 		}

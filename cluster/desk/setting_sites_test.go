@@ -54,7 +54,7 @@ func FuzzCleanSite(f *testing.F) {
 	})
 }
 
-// Leads list the websites. Changes from several sides at once don't undo each other.
+// Leads can edit the list of websites. Concurrent changes do not overwrite each other.
 func TestChangeSites(t *testing.T) {
 	s := newTestStore(t)
 	is := func(want ...string) {

@@ -64,7 +64,7 @@ func TestTableOfSettings(t *testing.T) {
 
 	deadline, _ := desk.SettingNamed(desk.DeadlineSetting)
 	if usual := desk.Timeouts(); deadline.Default != strconv.Itoa(int(clockDefault(usual, desk.TimeoutClaimDeadline)/time.Second)) {
-		t.Errorf("the usual deadline is %s, its clock's is another", deadline.Default)
+		t.Errorf("the setting's default is %s, which differs from the timeout's", deadline.Default)
 	}
 }
 

@@ -118,7 +118,7 @@ func (s *state) smsOut(ref SMSRef) *SMSOut {
 }
 
 // ClaimSMS grants the right to submit a text to the gateway once. If the text must not be sent any
-// more, it fails instead. The reply's Value is the new state.
+// more, it fails instead. The result's Value is the new state.
 type ClaimSMS struct {
 	Ref   SMSRef
 	Tries uint64 // SMSOut.Tries as read, which makes the claim a compare-and-swap

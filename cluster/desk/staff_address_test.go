@@ -72,7 +72,7 @@ func TestStaffAddresses(t *testing.T) {
 	}
 }
 
-// A name on the library's server belongs to an account only once an admin says so.
+// A JID on the library's server belongs to an account only after an admin has linked it.
 func TestAdminsLinkStaffJIDs(t *testing.T) {
 	const domain = "library.example"
 	s := desktest.NewCurrentStore()

@@ -9,7 +9,7 @@ import (
 
 // ArchiveFilter selects messages from a staff member's archive (MAM). Zero fields match everything.
 type ArchiveFilter struct {
-	Chat          uint64 // only the lines of this chat
+	Chat          uint64 // only the messages of this chat
 	Slot          uint64 // only messages in this chat slot of the actor
 	Colleague     string // only messages exchanged with this account
 	After, Before uint64 // seqs, exclusive
@@ -36,9 +36,9 @@ func (f *ArchiveFilter) pastEnd(seq uint64, at Time) bool {
 // in chronological order. more reports whether there are matches beyond the limit. The archive is a
 // view of the records, so it omits messages that were deleted or that the actor may no longer read.
 //
-// Messages are returned as the events that delivered them: ChatMessagePosted, DirectMessageSent, and ChatClaimed
-// or StaffJoined for a chat's introduction. Chats go back as far as events are stored. If the
-// filter names a chat, all of its lines are listed, without the introduction.
+// Messages are returned as the events that delivered them: ChatMessagePosted, DirectMessageSent, and
+// ChatClaimed or StaffJoined for a chat's introduction. Chats go back as far as events are stored. If the
+// filter names a chat, all of its messages are listed, without the introduction.
 func (r Reader) Archive(f ArchiveFilter) (found []Event, more bool, err error) {
 	if r.who.Kind != StaffKind {
 		return nil, false, refuse(NotAllowed)
@@ -130,13 +130,13 @@ func (r Reader) archivedDirectMessages(f *ArchiveFilter, index Index, prefix key
 func (r Reader) archivedChats(f *ArchiveFilter) []Event {
 	bounded := *f
 	r.addSeqBounds(&bounded)
-	lines := r.ChatSlots()
+	slots := r.ChatSlots()
 	me := r.who.ID
 	prefix := key("").word(me)
 	in := Range{Index: byAccount, Prefix: string(prefix), After: bounded.startKey(prefix)}
 
 	return scanArchive(r, &bounded, in, func(e *Event) (Event, bool) {
-		if f.Slot != 0 && lines.SlotOf(e.Chat, e.SlotSeq()) != f.Slot {
+		if f.Slot != 0 && slots.SlotOf(e.Chat, e.SlotSeq()) != f.Slot {
 			return *e, false
 		}
 
@@ -157,11 +157,11 @@ func (r Reader) archivedChanges(f *ArchiveFilter) []Event {
 	return scanArchive(r, f, in, func(e *Event) (Event, bool) { return *e, e.isStaffEdit() })
 }
 
-// isStaffEdit reports whether e is a staff member's change to a chat line, as opposed to an erasure.
+// isStaffEdit reports whether e is a staff member's change to a chat message, as opposed to an erasure.
 func (e *Event) isStaffEdit() bool { return e.Kind == ChatMessageRedacted && e.Staff != "" }
 
 // SlotSeq returns the sequence number that determines in which chat slot an event is shown. A
-// change to a line belongs in the slot that showed the line.
+// change to a message belongs in the slot that showed the message.
 func (e *Event) SlotSeq() uint64 {
 	if e.Kind == ChatMessageRedacted {
 		return e.Ref
@@ -185,7 +185,7 @@ func (r Reader) addSeqBounds(f *ArchiveFilter) {
 	}
 }
 
-// archivedChatMessages lists the lines of a chat in which the actor takes, or took, part.
+// archivedChatMessages lists the messages of a chat in which the actor takes, or took, part.
 func (r Reader) archivedChatMessages(f *ArchiveFilter) ([]Event, error) {
 	chat, err := r.Chat(f.Chat)
 	if err != nil {
@@ -218,7 +218,7 @@ func (r Reader) archivedChatMessages(f *ArchiveFilter) ([]Event, error) {
 		if found[i].Staff != me {
 			continue
 		}
-		if posted := load[Event](r.src, found[i].key()); posted != nil { // events expire before lines
+		if posted := load[Event](r.src, found[i].key()); posted != nil { // events expire before messages
 			found[i].Session = posted.Session
 		}
 	}

@@ -11,8 +11,8 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// Who has handed a chat over still reads it; others don't, and what staff wrote to each other
-// outlives the events.
+// A former owner can still read a transferred chat, but non-participants cannot. Direct messages outlive
+// their events.
 func TestArchiveIsLimitedToParticipants(t *testing.T) {
 	s := claimed(t)
 	must(t, s.Connect("ben"))
@@ -45,13 +45,13 @@ func TestArchiveIsLimitedToParticipants(t *testing.T) {
 	chat := desk.ArchiveFilter{Chat: 1}
 	pair := desk.ArchiveFilter{Colleague: "ana"}
 	if n := read(ben, chat); n != 0 {
-		t.Errorf("ben reads %d lines of a chat that he has no part in", n)
+		t.Errorf("ben reads %d messages of a chat that he has no part in", n)
 	}
 
 	as(ana, &desk.TransferChat{Chat: 1, To: "ben"})
 	as(ben, &desk.AcceptTransfer{Chat: 1})
 	if a, b := read(ana, chat), read(ben, chat); a == 0 || a != b {
-		t.Errorf("ana reads %d lines and ben %d", a, b)
+		t.Errorf("ana reads %d messages and ben %d", a, b)
 	}
 
 	all := read(ben, desk.ArchiveFilter{})

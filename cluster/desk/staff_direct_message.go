@@ -168,8 +168,8 @@ func (x *AdvanceReadPosition) apply(s *state) (Result, error) {
 	return Result{}, nil
 }
 
-// AdvanceWebReadPosition is AdvanceReadPosition for a staff page. It leaves Reader.XMPPPosition unchanged, because a
-// page also acknowledges notifications that its user has not read.
+// AdvanceWebReadPosition is AdvanceReadPosition for a staff page. It leaves Reader.XMPPPosition
+// unchanged, because a page also acknowledges notifications that its user has not read.
 type AdvanceWebReadPosition struct {
 	Account string
 	Seq     uint64

@@ -79,7 +79,7 @@ const (
 
 // SetDuty puts the actor on or off duty (!on, !off). After For, the calendar decides again. Without
 // a time, !off applies until !on; !on returns to the calendar or, if the actor isn't on shift,
-// applies for twelve hours. The reply's Value is the DutyState.
+// applies for twelve hours. The result's Value is the DutyState.
 type SetDuty struct {
 	On  bool
 	For time.Duration
@@ -216,7 +216,7 @@ func (s *state) updateDuty(account string) DutyState {
 	}
 	defer s.dutyChanged(account, previous, current)
 
-	reconnected := previous == DutyGone && !duty.absent(s.timeoutTable(), s.now) // a brief disconnect is not an absence
+	reconnected := previous == DutyGone && !duty.absent(s.timeoutTable(), s.now) // a brief disconnect does not count as going offline
 	notified := duty.Notified
 	duty.State = current
 	duty.Since = s.now

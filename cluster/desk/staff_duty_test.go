@@ -31,8 +31,7 @@ func eventsSentTo(t *testing.T, s *desktest.Store, account string, kinds ...desk
 	return out
 }
 
-// A broken connection is no absence: who is back within the operator's grace is told nothing twice,
-// but what waits rings again.
+// Reconnecting within the grace period repeats no notification, but waiting chats ring again.
 func TestReconnectKeepsDutyState(t *testing.T) {
 	for _, c := range []struct {
 		rule string
@@ -117,7 +116,7 @@ func TestSetDutyValidation(t *testing.T) {
 		}
 	}
 
-	// Who is not connected may say it too; it holds when they come.
+	// A disconnected account can set its duty state too. It applies when they connect.
 	_, err := do(t, s, desk.Request{Actor: desk.StaffActor("ana", ""), Command: &desk.SetDuty{}})
 	must(t, err)
 	must(t, s.Connect("ana"))

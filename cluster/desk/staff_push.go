@@ -18,7 +18,8 @@ type PushKey struct {
 func (k *PushKey) table() Table { return "pushkey" }
 func (k *PushKey) key() key     { return key("") }
 
-// WebPushSubscription is a Web Push subscription, through which chats ring in a closed browser.
+// WebPushSubscription is a browser's registration for push notifications, through which chats ring while
+// no staff page is open.
 type WebPushSubscription struct {
 	ID      string // hex SHA-256 of the push endpoint URL
 	Account string `departure:"own"`

@@ -136,7 +136,7 @@ func TestPushSubscriptionRemoval(t *testing.T) {
 	}
 }
 
-// The nodes may each make a key; browsers know the desk by the first one.
+// Several nodes may generate a key, but browsers subscribe with the first one.
 func TestFirstPushKeyIsKept(t *testing.T) {
 	p := newPushDesk(t)
 	p.node(&desk.SetPushKey{Public: "one", Sealed: []byte("1")})

@@ -37,8 +37,7 @@ func roomOf(t *testing.T, s *desktest.Store, account string) (in, said []string,
 	return in, said, err
 }
 
-// The room of a department is for those who serve it and for admins, and what is said there goes
-// after a month.
+// A department's room is open to its staff and to admins. Its messages expire after a month.
 func TestDepartmentRoom(t *testing.T) {
 	s := desktest.NewCurrentStore()
 	must(t, s.Library())

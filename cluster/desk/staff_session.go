@@ -121,7 +121,7 @@ func (d *Duty) availability(src ReadTx, sessions []*Session, clocks *timeoutTabl
 	return max(best, d.standbyAt(src, now))
 }
 
-// OpenSession opens a session for a member of staff. The reply's Value is its resource: if a live
+// OpenSession opens a session for a member of staff. The result's Value is its resource: if a live
 // session has the requested one, it keeps that and the new one gets a suffix; a lost session is
 // replaced.
 type OpenSession struct {

@@ -95,11 +95,11 @@ func TestMessageResentInNewSessionIsDeduplicated(t *testing.T) {
 	}))
 
 	if again := say("another-session-01234"); again.MessageNumber != two.MessageNumber || again.Seq != two.Seq {
-		t.Errorf("resent line got %+v, was %+v", again, two)
+		t.Errorf("resent message got %+v, was %+v", again, two)
 	}
 }
 
-func TestResourceOfALivingSessionIsKept(t *testing.T) {
+func TestLiveSessionKeepsItsResource(t *testing.T) {
 	s := desktest.NewCurrentStore()
 	must(t, s.Library())
 	open := func(id, node string) string {
@@ -155,7 +155,7 @@ func TestSetTimeoutSetting(t *testing.T) {
 	must(t, s.View(context.Background(), desk.PatronActor("p1"), func(r desk.Reader) error {
 		chat, err := r.Chat(1)
 		if err == nil && chat.State != desk.Missed {
-			t.Errorf("after 11 s of a 10 s clock the chat is %s", chat.State)
+			t.Errorf("after 11 s of a 10 s timeout the chat is %s", chat.State)
 		}
 		return err
 	}))
@@ -211,11 +211,11 @@ func TestNodeDownRequeuesChats(t *testing.T) {
 	}
 }
 
-// Whoever resumes a stream is told how many of its stanzas were handled and sends the rest again. A
-// stanza of the old stream that arrives after that must not count.
+// A client that resumes a stream learns how many of its stanzas were handled, and resends the rest. A
+// stanza of the old stream that arrives after that must be refused.
 func TestStanzaOfEndedSessionIsRefused(t *testing.T) {
 	s := claimed(t)
-	line := func(n uint32) error {
+	post := func(n uint32) error {
 		_, err := do(t, s, desk.Request{
 			Actor:   desk.StaffActor("ana", desktest.SessionID("ana")),
 			Key:     desk.IdempotencyKey{Kind: desk.KeyStanza, Principal: desktest.SessionID("ana"), ID: desk.StanzaID(n)},
@@ -224,12 +224,12 @@ func TestStanzaOfEndedSessionIsRefused(t *testing.T) {
 		return err
 	}
 
-	must(t, line(1))
+	must(t, post(1))
 	must(t, s.Admin(&desk.CloseSession{ID: desktest.SessionID("ana")}))
-	if err := line(1); err != nil {
+	if err := post(1); err != nil {
 		t.Errorf("the repeat of a stanza that was handled: %v", err)
 	}
-	if err := line(2); !errors.Is(err, &desk.Error{Code: desk.Ended, Field: "session"}) {
+	if err := post(2); !errors.Is(err, &desk.Error{Code: desk.Ended, Field: "session"}) {
 		t.Errorf("a stanza that came too late: %v", err)
 	}
 

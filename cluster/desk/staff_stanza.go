@@ -15,7 +15,7 @@ const (
 )
 
 // Stanza is the original XML of a message between staff, without the body. It has the same Number
-// as its Message.
+// as its DirectMessage.
 type Stanza struct {
 	Number  uint64
 	Session string // the only session that gets it; "" = all clients of the recipient

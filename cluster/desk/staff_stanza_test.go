@@ -11,8 +11,7 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// What staff write to each other is kept for a month, and what their clients say of themselves as
-// long as they are connected.
+// Direct messages are kept for a month, and a session's presence as long as it is connected.
 func TestStaffMessagesExpire(t *testing.T) {
 	s := desktest.NewCurrentStore()
 	must(t, s.Library())

@@ -221,8 +221,8 @@ func (s *state) undo() {
 	s.guard.unfinished--
 }
 
-// emit appends an event to the history and returns a reply with its sequence number. Commands
-// return the reply of their main effect, and discard those of side effects such as ringing the next
+// emit appends an event to the history and returns a result with its sequence number. Commands
+// return the result of their main effect, and discard those of side effects such as ringing the next
 // chat.
 func (s *state) emit(e Event) Result {
 	s.meta.Seq++

@@ -66,7 +66,7 @@ type Stats struct {
 	Departments map[string]*StatsTally
 	Days        map[DepartmentDay]*StatsTally
 	Tags        map[string]*StatsTally
-	Choices     map[FieldValue]int // count per value of multiple-choice closing fields, such as READ scores
+	Choices     map[FieldValue]int // count per value of multiple-choice custom fields, such as READ scores
 }
 
 // DepartmentDay is the key of Stats.Days.

@@ -10,7 +10,7 @@ import (
 )
 
 // QuestionStats holds the statistics of one chat, ticket or recorded question. It contains no
-// patron data and no free text. docs/admin/statistics.md defines the figures that are computed from it.
+// patron data and no free text. docs/admin/statistics.md defines the metrics that are computed from it.
 type QuestionStats struct {
 	At         Time
 	Department string

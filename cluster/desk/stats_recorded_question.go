@@ -157,7 +157,7 @@ func (s *state) setDetails(d *Department, q *RecordedQuestion, details QuestionD
 	return checkNoFreeText(d, details.Fields)
 }
 
-// RecordQuestion adds a RecordedQuestion. The reply's Value is its ID.
+// RecordQuestion adds a RecordedQuestion. The result's Value is its ID.
 type RecordQuestion struct {
 	Department string
 	At         Time // up to two years ago; 0 = now

@@ -109,7 +109,7 @@ func (s *state) checkImportedQuestion(d *Department, q *RecordedQuestion) error 
 	)
 }
 
-// UndoQuestionImport removes one batch of an import's questions. The reply's Value is "more" if
+// UndoQuestionImport removes one batch of an import's questions. The result's Value is "more" if
 // others may remain.
 type UndoQuestionImport struct{ Import string }
 

@@ -10,8 +10,8 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// TestStats: a period's chats and tickets are counted by when they were opened, their patrons'
-// first wait among them, and who may read none of them sees the figures too.
+// TestStats: chats and tickets count in the period in which they were opened, with the patron's first
+// wait. Staff who may read none of them still see the statistics.
 func TestStats(t *testing.T) {
 	s := newTestStore(t)
 	must(t, s.Connect("ana"))

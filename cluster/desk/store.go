@@ -42,7 +42,7 @@ func NodeActor(id string) Actor { return Actor{Kind: NodeKind, ID: id} }
 
 // IdempotencyKey makes a command idempotent: repeating the same key and command gives the same answer on any
 // node, even after a failover. The same key with another command is a Conflict (Field "key").
-// Commands with the zero Key aren't recorded.
+// Commands with the zero IdempotencyKey aren't recorded.
 type IdempotencyKey struct {
 	Kind      string // "patron", "stanza", "web", "mail", "admin"
 	Principal string `departure:"history"` // token hash; stream-management id; web session; mailbox group; admin run
@@ -72,12 +72,12 @@ type Envelope struct {
 	Term  uint64 // the raft term of the log entry, filled in at Apply
 }
 
-// Result is the result of an accepted command. It encodes to at most 1 KiB and never contains a
+// Result is the outcome of an accepted command. It encodes to at most 1 KiB and never contains a
 // secret.
 type Result struct {
-	Seq           uint64 // seq of the event that the command caused, such as a line's; 0 if nothing changed
+	Seq           uint64 // seq of the event that the command caused, such as a chat message's; 0 if nothing changed
 	Chat          uint64 // the chat concerned
-	MessageNumber uint64 `json:"Line"` // number of the line within its chat
+	MessageNumber uint64 `json:"Line"` // number of the message within its chat
 	At            Time   // when the command was first applied
 	Value         string `departure:"history"`   // command-specific, e.g. a session's resource, or "masked" for a removed card number
 	Staff         string `departure:"history"`   // the colleague concerned, such as the one a transfer was offered to
@@ -91,7 +91,7 @@ type Result struct {
 	CardMasked bool `since:"7"`
 }
 
-// and merges two replies. Non-zero fields of later take precedence.
+// and merges two results. Non-zero fields of later take precedence.
 func (r Result) and(later Result) Result {
 	return Result{
 		Seq:           cmp.Or(later.Seq, r.Seq),

@@ -90,7 +90,8 @@ func cleanText(s string) string {
 // cleanLine turns a text into a single line without control characters.
 func cleanLine(s string) string { return strings.Join(strings.Fields(cleanText(s)), " ") }
 
-// StanzaID returns the IdempotencyKey.ID for a stanza's number. It has a fixed width, so that ids sort by number.
+// StanzaID returns the IdempotencyKey.ID for a stanza's number. It has a fixed width, so that ids sort by
+// number.
 func StanzaID(n uint32) string { return fmt.Sprintf("%010d", n) }
 
 // CutBytes shortens a text to at most n bytes without splitting a character.

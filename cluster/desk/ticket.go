@@ -114,7 +114,7 @@ type Ticket struct {
 
 	Erasure ErasureState `since:"9"` // see Erased
 
-	Quiet bool `since:"17"` // it only carries its chat's unread lines; see ticket_quiet.go
+	Quiet bool `since:"17"` // it only carries its chat's unread messages; see ticket_quiet.go
 
 	// Origin is the ticket whose message it was split from or replies to, or the chat of ContactPatron. It
 	// passes on a patron's request not to keep their chat; see optedOut.
@@ -464,7 +464,7 @@ func (s *state) staffActor() string {
 }
 
 // ValueOpenedByStaff is the Value of a TicketOpened event if a staff member's own command created the
-// ticket, so they already know from the reply. It is not set for a ticket that waited for the
+// ticket, so they already know from its result. It is not set for a ticket that waited for the
 // patron's address or that staff did not request.
 const ValueOpenedByStaff = "at-once"
 

@@ -123,7 +123,7 @@ func (x *ReplyTicket) withState(s *state) *ReplyTicket {
 }
 
 // UndoReply withdraws an answer while its mail is held. It returns to its author's draft, and the
-// ticket gets back the values that it had before (see ticket_undo.go). The reply's Value may be
+// ticket gets back the values that it had before (see ticket_undo.go). The result's Value may be
 // UndoneForward, UndoneJoined, UndonePartly, UndoneContact or UndoneRedirect. Its Chat is a missed chat
 // that needs follow-up again.
 type UndoReply struct{ Ticket, Entry uint64 }

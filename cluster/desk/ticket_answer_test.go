@@ -10,9 +10,9 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// The key of an answer holds the hash of the command with its state, whether it came with one or
-// not: released programs record it so, and refuse a repeat that comes without one.
-func TestAnAnswerIsRecordedWithItsState(t *testing.T) {
+// A reply's idempotency key stores the hash of the command with its State filled in. Earlier releases
+// record it that way, and refuse a retry that has no State.
+func TestReplyIdempotencyKeyIncludesState(t *testing.T) {
 	key := desk.IdempotencyKey{Kind: desk.KeyWeb, Principal: "w", ID: "1"}
 	var digests [2][]byte
 	for i, state := range []desk.TicketState{"", desk.TicketPending} {

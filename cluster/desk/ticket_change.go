@@ -302,7 +302,7 @@ func (s *state) maskNewSubject(subject string) string {
 const FieldOwnAddress = "own_address"
 
 // SetTicketRequester corrects a ticket's requester and Cc list. An empty Name or Email is left
-// unchanged. Unsent replies to the old address fail, and the reply's Value is then ResultMailCancelled.
+// unchanged. Unsent replies to the old address fail, and the result's Value is then ResultMailCancelled.
 // Use ResendEntry to resend emails that failed. Unsent copies to a removed Cc address are cancelled.
 type SetTicketRequester struct {
 	Ticket      uint64

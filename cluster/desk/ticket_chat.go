@@ -8,8 +8,8 @@ import (
 	"refdesk/cluster/desk/internal/mask"
 )
 
-// entryMessages lists the chat lines that a ticket entry shows in place of its own text: either
-// replies emailed to a patron who had left, or the patron's unanswered lines when the chat ended.
+// entryMessages lists the chat messages that a ticket entry shows in place of its own text: either
+// replies emailed to a patron who had left, or the patron's unanswered messages when the chat ended.
 type entryMessages struct {
 	Chat     uint64
 	Ticket   uint64
@@ -34,7 +34,7 @@ func (all messagesInTicket) has(l *ChatMessage) bool {
 	return slices.ContainsFunc(all, func(m *entryMessages) bool { return slices.Contains(m.Messages, l.Number) })
 }
 
-// messagesOfEntry returns the chat lines that a ticket entry refers to: the opening question or its
+// messagesOfEntry returns the chat messages that a ticket entry refers to: the opening question or its
 // entryMessages. It returns nil for an entry with its own text.
 func messagesOfEntry(src ReadTx, e *TicketEntry) []*ChatMessage {
 	if e.Kind != EntryPublic || e.Ref == 0 || e.Text != "" {
@@ -65,7 +65,7 @@ func (e *TicketEntry) IsQuestionOf(chat uint64) bool {
 	return chat != 0 && e.Ref == chat && e.N == 1 && e.Kind == EntryPublic && e.From == FromPatron
 }
 
-// withText fills in the Text of entries that refer to chat lines.
+// withText fills in the Text of entries that refer to chat messages.
 func withText(src ReadTx, entries []*TicketEntry) []*TicketEntry {
 	for _, e := range entries {
 		if messages := messagesOfEntry(src, e); len(messages) > 0 {
@@ -75,15 +75,15 @@ func withText(src ReadTx, entries []*TicketEntry) []*TicketEntry {
 	return entries
 }
 
-// TicketChatMessage is a line of a chat as the chat's ticket shows it.
+// TicketChatMessage is a chat message as the chat's ticket shows it.
 type TicketChatMessage struct {
 	Message *ChatMessage
 	File    *File // for a FileMessage; nil if the file was deleted
 }
 
-// TicketChatMessages returns the newest limit lines (0 = all) of the chat that a ticket came from,
-// including notes. It omits unsent replies and lines that later entries show. Access to the ticket
-// is sufficient. If the chat is not stored as long as the ticket, there are no lines, and the first
+// TicketChatMessages returns the newest limit messages (0 = all) of the chat that a ticket came from,
+// including notes. It omits unsent replies and messages that later entries show. Access to the ticket
+// is sufficient. If the chat is not stored as long as the ticket, there are no messages, and the first
 // entry has the question.
 func (r Reader) TicketChatMessages(ticket uint64, limit int) ([]TicketChatMessage, error) {
 	t, err := r.UnmergedTicket(ticket)
@@ -109,7 +109,7 @@ func (r Reader) TicketChatMessages(ticket uint64, limit int) ([]TicketChatMessag
 	return out, nil
 }
 
-// MailedMessages returns the chat lines that a ticket entry refers to. There are none for the opening
+// MailedMessages returns the chat messages that a ticket entry refers to. There are none for the opening
 // question or an entry with its own text.
 func (r Reader) MailedMessages(ticket, entry uint64) ([]TicketChatMessage, error) {
 	if _, err := r.UnmergedTicket(ticket); err != nil {
@@ -129,7 +129,7 @@ func (r Reader) MailedMessages(ticket, entry uint64) ([]TicketChatMessage, error
 	return out, nil
 }
 
-// chatMessageFile returns the file of a line, or nil if there is none.
+// chatMessageFile returns the file of a chat message, or nil if there is none.
 func (r Reader) chatMessageFile(m *ChatMessage) *File {
 	if m.Kind != FileMessage {
 		return nil
@@ -151,7 +151,7 @@ func (s *state) keepsChat(chat *Chat, d *Department) bool {
 	return t != nil && s.withinRetention(t, d)
 }
 
-// redactTicket applies a chat's redaction (a word, or a whole line) to its ticket. It covers the
+// redactTicket applies a chat's redaction (a word, or a whole message) to its ticket. It covers the
 // subject, which defaults to the question's first words, the copy of the question in tickets from
 // earlier levels, and stored copies of sent emails.
 func (s *state) redactTicket(chat *Chat, message *ChatMessage, word mask.Phrase) {
@@ -221,7 +221,7 @@ func (s *state) redactTicket(chat *Chat, message *ChatMessage, word mask.Phrase)
 	}
 }
 
-// removeFinishedMail removes the email that carried these lines, unless it is still being delivered.
+// removeFinishedMail removes the email that carried these messages, unless it is still being delivered.
 func (s *state) removeFinishedMail(m *entryMessages) {
 	e := get[TicketEntry](s, entryKey(m.Ticket, m.Entry))
 	if e == nil {

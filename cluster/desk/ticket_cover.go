@@ -36,7 +36,7 @@ func (a OutOfOffice) Overlaps(shift Interval, now Time) bool {
 }
 
 // SetOutOfOffice sets a staff member's return date and deputy. Tickets that are assigned to them and need a
-// reply are reassigned immediately, and are returned if the absence is ended early.
+// reply are reassigned immediately, and are returned if the period is ended early.
 type SetOutOfOffice struct {
 	OutOfOffice OutOfOffice
 	Account     string `since:"15"` // "" = the actor
@@ -87,8 +87,8 @@ func (s *state) coverWaiting(account string) {
 	}
 }
 
-// maySetOutOfOffice reports whether who may set the absence of p, which may be nil. Besides p, admins
-// may, and so may the leads of p's departments who work for the same library.
+// maySetOutOfOffice reports whether who may set the out-of-office period of p, which may be nil. Besides
+// p, admins may, and so may the leads of p's departments who work for the same library.
 func maySetOutOfOffice(src ReadTx, who AccessSubject, p *Staff) bool {
 	switch {
 	case !p.worksAs(RoleOperator):
@@ -209,8 +209,8 @@ func (s *state) endCover(t *Ticket) {
 }
 
 // assignByStaff applies a manual assignment. Claiming an unassigned ticket, or unassigning one, keeps its
-// out-of-office owner. If the new assignee has set an absence and the ticket needs a reply, it is
-// covered immediately.
+// out-of-office owner. If the new assignee has set an out-of-office period and the ticket needs a reply,
+// it is covered immediately.
 func (s *state) assignByStaff(t *Ticket, to, department string) Result {
 	me := s.staffActor()
 	covers := to == "" || (to == me && t.Assignee == "")

@@ -9,7 +9,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// formerRotaDesk has a rota on which every day is Ana's day off, and a pending ticket of hers. Ben is her deputy.
+// formerRotaDesk has a rota on which every day is Ana's day off, and a pending ticket of hers. Ben is her
+// deputy.
 type formerRotaDesk struct {
 	*testStore
 	ticket uint64

@@ -23,7 +23,7 @@ func TestLeadSetsOutOfOfficeOnlyInOwnLibrary(t *testing.T) {
 	s.assertRefused(staffOf("nora"), &desk.SetOutOfOffice{Account: "sam"}, desk.NotAllowed)
 }
 
-func TestAbsentColleagueIsNotTheirOwnDeputy(t *testing.T) {
+func TestOutOfOfficeStaffAreNotTheirOwnDeputy(t *testing.T) {
 	s := newTestStore(t)
 	s.assertRefused(lena, &desk.SetOutOfOffice{Account: "ana", OutOfOffice: desk.OutOfOffice{Deputy: "ana"}}, desk.NotFound)
 	s.do(lena, &desk.SetOutOfOffice{Account: "ana", OutOfOffice: desk.OutOfOffice{Deputy: "lena"}})

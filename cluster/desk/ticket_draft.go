@@ -190,7 +190,7 @@ func (s *state) actorDraft(ticket uint64) (*Ticket, *Draft, error) {
 	return t, withAudience(s.tx, t, s.draft(t, s.env.Actor.ID)), nil
 }
 
-// AddDraftLine appends a line to the actor's draft. The reply's Line is the new line count. It
+// AddDraftLine appends a line to the actor's draft. The result's MessageNumber is the new line count. It
 // sets Draft.To to Reader.DraftGoesTo, which the front end must show if that changes it.
 type AddDraftLine struct {
 	Ticket uint64
@@ -263,7 +263,7 @@ func (x *ChangeDraftLine) apply(s *state) (Result, error) {
 
 // SaveDraft saves a draft from the browser, making it available on all the actor's devices. If it
 // has nothing in it, it discards the draft. It fails with Conflict (Field "draft") if that
-// would overwrite changes made elsewhere. The reply's Seq is the new Draft.Version.
+// would overwrite changes made elsewhere. The result's Seq is the new Draft.Version.
 type SaveDraft struct {
 	Ticket  uint64
 	Text    string

@@ -32,7 +32,7 @@ func (d *NewTicketDraft) key() key              { return staffKey(d.Account) }
 func (d *NewTicketDraft) entries() []IndexEntry { return expiry(d.Expires) }
 
 // SaveNewTicketDraft replaces the actor's NewTicketDraft. Without fields and files it discards it.
-// The reply's Line is the new version.
+// The result's MessageNumber is the new version.
 type SaveNewTicketDraft struct {
 	Fields []FieldValue
 	Files  []string

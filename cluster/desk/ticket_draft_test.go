@@ -19,8 +19,8 @@ func (s *testStore) cursor() (seq uint64) {
 	return seq
 }
 
-// TestUnseenEntriesBlockReply: "do NOT renew" arrives while somebody writes that the books are
-// renewed, on a page and in an XMPP client. What they have read since doesn't stop them.
+// TestUnseenEntriesBlockReply: "do NOT renew" arrives while staff are writing that the books are renewed,
+// on a page and in an XMPP client. Entries that they have since read do not block the reply.
 func TestUnseenEntriesBlockReply(t *testing.T) {
 	bea := "bea@patron.test"
 	for name, tc := range map[string]struct {
@@ -66,9 +66,9 @@ func TestUnseenEntriesBlockReply(t *testing.T) {
 	}
 }
 
-// TestConcurrentReplyIsRefused: two colleagues send at the same time. The second one reads the first
-// answer before theirs goes out. One's own answer counts for a page that is older, on another
-// device, but not where one knows what one has sent.
+// TestConcurrentReplyIsRefused: two colleagues send at the same time, and the second must read the first
+// reply before theirs goes out. An author's own reply blocks a stale page on another device, but not a
+// client that knows about it.
 func TestConcurrentReplyIsRefused(t *testing.T) {
 	s := newTestStore(t)
 	n := s.ingest("bea@patron.test", "reference")
@@ -92,9 +92,8 @@ func TestConcurrentReplyIsRefused(t *testing.T) {
 	s.do(lena, &desk.SendDraft{Ticket: n})
 }
 
-// TestUnseenEntriesBlockReplyByEmail: an answer by e-mail that was written before something came in is
-// a draft and a note, and its writer is told. Their answer to that e-mail is sent, and the draft is
-// gone.
+// TestUnseenEntriesBlockReplyByEmail: an emailed reply that predates a new entry becomes a draft and a
+// note, and its author is notified. Their reply to that notification is sent, and discards the draft.
 func TestUnseenEntriesBlockReplyByEmail(t *testing.T) {
 	for name, news := range map[string]func(s *staffShop, n uint64){
 		"the patron writes": func(s *staffShop, n uint64) {
@@ -106,7 +105,7 @@ func TestUnseenEntriesBlockReplyByEmail(t *testing.T) {
 			s := newStaffShop(t)
 			n := s.ingest("p@patron.test", "reference")
 			s.do(lena, &desk.AssignTicket{Ticket: n, To: "ana"})
-			told := func() []string { // the Message-ID of the e-mail that tells her
+			told := func() []string { // the Message-ID of the notification
 				t.Helper()
 				if got := s.notices(); len(got) != 1 {
 					t.Fatalf("told %v", got)
@@ -145,8 +144,8 @@ func TestUnseenEntriesBlockReplyByEmail(t *testing.T) {
 	}
 }
 
-// TestStaffNoticesAreCombined: a patron writes twice before the e-mail to staff is written. It
-// begins with the first, so that who answers it has seen both.
+// TestStaffNoticesAreCombined: a patron writes twice before the notification is composed. It starts at
+// the first message, so the staff member who replies has seen both.
 func TestStaffNoticesAreCombined(t *testing.T) {
 	s := newStaffShop(t)
 	n := s.ingest("p@patron.test", "reference")
@@ -173,8 +172,8 @@ func (s *testStore) writing(a desk.Actor, ticket uint64) (out []string) {
 	return out
 }
 
-// TestTicketTypingIndicator: colleagues see it from the first letter to the last, on pages and in XMPP
-// clients, and aren't told more often than they have to be.
+// TestTicketTypingIndicator: colleagues see the indicator for as long as the author types, on pages and
+// in XMPP clients, without redundant events.
 func TestTicketTypingIndicator(t *testing.T) {
 	s := newTestStore(t)
 	n := s.ingest("bea@patron.test", "reference")
@@ -230,8 +229,8 @@ func TestTicketTypingIndicator(t *testing.T) {
 	}
 }
 
-// TestWebDraftIsSaved: a draft is there on every page until it is sent. What was typed elsewhere
-// meanwhile is neither overwritten nor thrown away.
+// TestWebDraftIsSaved: a draft is available on every page until it is sent. Text that was typed elsewhere
+// meanwhile is neither overwritten nor discarded.
 func TestWebDraftIsSaved(t *testing.T) {
 	s := newTestStore(t)
 	n := s.ingest("bea@patron.test", "reference")

@@ -19,7 +19,7 @@ func (d *Draft) CurrentUploads() []DraftUpload {
 	return slices.DeleteFunc(slices.Clone(d.Uploads), func(u DraftUpload) bool { return !slices.Contains(d.Options.Files, u.File) })
 }
 
-// linkUploads records that the message with a DeskID has added files.
+// linkUploads records that the message with this ID has added files.
 func (d *Draft) linkUploads(id string, files []string) {
 	for _, file := range files {
 		others := slices.DeleteFunc(d.CurrentUploads(), func(u DraftUpload) bool { return u.File == file })
@@ -27,7 +27,7 @@ func (d *Draft) linkUploads(id string, files []string) {
 	}
 }
 
-// linkLastMessage records that the message with a DeskID has added the last line.
+// linkLastMessage records that the message with this ID has added the last line.
 func (d *Draft) linkLastMessage(id string) {
 	if id != "" {
 		d.IDs = slices.Concat(d.IDs, make([]string, len(d.Lines)-1-len(d.IDs)), []string{id})

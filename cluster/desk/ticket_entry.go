@@ -130,8 +130,8 @@ type TicketEntry struct {
 
 	Date Time `since:"11"` // IngestMail.Date; see ArrivedLate
 
-	// Unseen marks chat lines that were written before the patron left, and emailed in a ticket that already
-	// existed. They are no reply to that ticket.
+	// Unseen marks chat messages that were written before the patron left, and emailed in a ticket that
+	// already existed. They are no reply to that ticket.
 	Unseen bool `since:"17"`
 
 	MayExpire  bool `since:"17"` // see quietDeadline

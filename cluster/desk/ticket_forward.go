@@ -39,7 +39,7 @@ const (
 // maxForwards limits the forwards of one ticket.
 const maxForwards = 20
 
-// ForwardTicket starts a forward, whose number is the reply's Ticket. It does not answer the patron.
+// ForwardTicket starts a forward, whose number is the result's Ticket. It does not answer the patron.
 // An unassigned ticket is assigned to the actor.
 type ForwardTicket struct {
 	Ticket    uint64

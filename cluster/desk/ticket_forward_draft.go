@@ -54,7 +54,7 @@ func (f *ForwardDraft) join(other ForwardDraft) {
 }
 
 // SaveForwardDraft saves the actor's Forward form, or discards it if it is empty. Draft.Version is the
-// version that the page is based on. Conflicts and the reply are as for SaveDraft.
+// version that the page is based on. Conflicts and the result are as for SaveDraft.
 type SaveForwardDraft struct {
 	Ticket uint64
 	Draft  ForwardDraft

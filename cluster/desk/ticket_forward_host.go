@@ -118,7 +118,7 @@ func (m *masker) learnHost(src ReadTx, forward *Ticket) {
 	}
 }
 
-// redactForwards applies a chat's redaction, of a whole line or else of a word, to what the forwards
+// redactForwards applies a chat's redaction, of a whole message or else of a word, to what the forwards
 // of its ticket have copied. It deletes the stored emails that carried the copy.
 func (s *state) redactForwards(t *Ticket, message *ChatMessage, word mask.Phrase) {
 	shortened := word
@@ -166,7 +166,7 @@ func (s *state) redactForwards(t *Ticket, message *ChatMessage, word mask.Phrase
 	}
 }
 
-// redactCopies removes l from a forward's copy of its chat. The same words in other lines stay.
+// redactCopies removes l from a forward's copy of its chat. The same words in other messages stay.
 func (m *ChatMessage) redactCopies(text string) (string, bool) {
 	speaker := roleName(m.From) + ": "
 	redacted := mask.ReplaceCopies(text, speaker+m.Body(), speaker+redactedMask)

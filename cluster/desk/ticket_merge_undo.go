@@ -188,8 +188,8 @@ func (u mergeUndo) hasNews(t *Ticket, change listingChange) bool {
 	return waitsAgain || slices.ContainsFunc(u.later, opens) || slices.ContainsFunc(openReasons(u.tx, u.withMerged(t)), isNew)
 }
 
-// restoreListing restores a ticket's status and snooze from before the merge. If the snooze has run out, the ticket
-// stays open, as the merge left it.
+// restoreListing restores a ticket's status and snooze from before the merge. If the snooze has run out,
+// the ticket stays open, as the merge left it.
 func (u mergeUndo) restoreListing(t *Ticket, change listingChange) {
 	before := change.Before
 	ranOut := before.Snooze.Until != 0 && before.Snooze.Until <= u.now

@@ -47,7 +47,7 @@ func (e *TicketEntry) affectsReply(me string, own bool) bool {
 }
 
 // checkSeen returns NewerMessage if the ticket has entries that the actor hasn't seen. The error's
-// Chat and Line are the ticket and number of the newest one.
+// Chat and MessageNumber are the ticket and number of the newest one.
 func (s *state) checkSeen(t *Ticket, seen uint64) error {
 	return s.checkNoUnseenEntries(t, seen, false)
 }

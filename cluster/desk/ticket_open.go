@@ -16,7 +16,7 @@ const (
 )
 
 // OpenTicket creates a ticket, manually or from a chat. If the chat has no email address, the
-// patron is asked for one, the reply's Value is "pending", and SetContact creates the ticket later.
+// patron is asked for one, the result's Value is "pending", and SetContact creates the ticket later.
 // A chat has at most one ticket: a repeat returns its number (Value "exists") and updates the
 // subject if one is given, and the address as SetContact does.
 // Close also closes the chat, like CloseChat. For trainees, see
@@ -467,7 +467,7 @@ func (s *state) newTicketFrom(chat *Chat, department, subject, by string) *Ticke
 
 	if question.Text != "" {
 		e := TicketEntry{Kind: EntryPublic, From: FromPatron, Ref: chat.Number, Answers: question.Answers}
-		if chat.NoStore { // NoStore lines get purged, so those are copied
+		if chat.NoStore { // NoStore messages get purged, so those are copied
 			e.Text = question.Text
 		}
 		s.addEntry(t, e)
@@ -488,7 +488,7 @@ func (s *state) assignToChatOwner(t *Ticket, chat *Chat, by string) {
 
 // AskQuestion creates a ticket from the question form. The front end sets an idempotency key
 // (KeyQuestion), so that a retry returns the same number. If an OptionRoute sends the ticket to another
-// department, the reply's Value is its ID.
+// department, the result's Value is its ID.
 type AskQuestion struct {
 	ID         string // the client's own id
 	Department string

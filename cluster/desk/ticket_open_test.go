@@ -12,8 +12,8 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// TestOpenTicketWithReply makes tickets with their answer: the patron gets that alone, and
-// the ticket is its maker's, unless they leave it to the department.
+// TestOpenTicketWithReply creates tickets with a first reply. The patron gets only that reply, and the
+// ticket is assigned to its creator unless they leave it to the department.
 func TestOpenTicketWithReply(t *testing.T) {
 	for _, c := range []struct {
 		rule   string

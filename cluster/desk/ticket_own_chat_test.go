@@ -8,7 +8,7 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestChatTicketIsAssignedToChatOwner: unless it goes to another department, or somebody else makes it.
+// TestChatTicketIsAssignedToChatOwner: unless it goes to another department, or a colleague creates it.
 func TestChatTicketIsAssignedToChatOwner(t *testing.T) {
 	s := newTestStore(t)
 	must(t, s.Connect("ana"))

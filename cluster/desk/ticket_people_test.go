@@ -59,9 +59,9 @@ func (s *testStore) expectPeople(ticket uint64, want ...string) {
 	}
 }
 
-// TestCcParticipants: whom a mail names is on the ticket, with a tick if its sender was checked. What
-// they write joins it, also before the library has answered. Whoever has written and isn't answered
-// keeps waiting.
+// TestCcParticipants: an email's recipients become participants, selected by default if its sender was
+// authenticated. Their emails join the ticket even before the first reply. Each participant who has
+// written waits until they get a reply.
 func TestCcParticipants(t *testing.T) {
 	s := newTestStore(t)
 	bea := "bea@patron.test"
@@ -83,7 +83,8 @@ func TestCcParticipants(t *testing.T) {
 		}
 	})
 
-	// Nobody knows who has named eve: she is heard, and gets nothing unless staff tick her.
+	// An unauthenticated sender added eve: her email is accepted, but she gets no reply unless staff
+	// select her.
 	forged := s.receiveMail(bea, desk.AuthNone, []string{eve})
 	s.expectPeople(forged.Ticket, "+"+bea+"?", eve)
 	result := s.receiveMail(eve, desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByForeignID, MessageID: fmt.Sprintf("<%d@patron.test>", s.mail)})
@@ -99,8 +100,8 @@ func TestCcParticipants(t *testing.T) {
 	s.expectPeople(forged.Ticket, "+"+bea, eve+"?")
 }
 
-// TestMergedPatronsAreAnsweredApart follows two patrons who ask the same from the merge of their
-// tickets to the day on which they are parted.
+// TestMergedPatronsAreAnsweredApart follows two patrons with the same question from the merge of their
+// tickets to the unmerge.
 func TestMergedPatronsAreAnsweredApart(t *testing.T) {
 	s := newTestStore(t)
 	bea := "bea@patron.test"

@@ -202,7 +202,7 @@ func (x *SendDigest) matches(current DueDigest) bool {
 // isDigest reports whether m is a queue notification.
 func (m *MailOut) isDigest() bool { return len(m.Tickets) > 0 }
 
-// isDigestID reports whether a DirectMessage-ID is that of a queue notification.
+// isDigestID reports whether a Message-ID is that of a queue notification.
 func isDigestID(src ReadTx, messageID string) bool {
 	m := scanFirst[MailOut](src, Range{Index: byMessage, Prefix: string(key("").word(messageID))})
 	return m != nil && m.isDigest()

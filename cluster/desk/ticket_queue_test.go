@@ -14,7 +14,7 @@ import (
 
 const teamAddress = "team@staff.example"
 
-// newQueueStore returns a desk on which ana and a team address follow Reference.
+// newQueueStore returns a desk on which ana and a team address subscribe to Reference.
 func newQueueStore(t *testing.T) *testStore {
 	t.Helper()
 	s := newTestStore(t)

@@ -12,11 +12,12 @@ import (
 // start, and has not been announced to staff, the patron's widget, webhooks or statistics. It becomes an
 // ordinary ticket when anybody writes in it, or when anything reopens it.
 
-// quietMailTTL is how long a quiet ticket's email stays queued, if its lines were written before the patron
-// left. Otherwise a desk that sets up email later would send months of goodbyes.
+// quietMailTTL is how long a quiet ticket's email stays queued, if its messages were written before the
+// patron left. Otherwise a desk that sets up email later would send months of goodbyes.
 const quietMailTTL = 72 * time.Hour
 
-// needsOnlyEmail reports whether a chat needs nothing more from staff once its unread lines are emailed.
+// needsOnlyEmail reports whether a chat needs nothing more from staff once its unread messages are
+// emailed.
 func (s *state) needsOnlyEmail(chat *Chat, messages []*ChatMessage) bool {
 	if !s.tracksDisplay(chat) || !s.hasReadStaffMessage(chat) {
 		return false
@@ -27,7 +28,7 @@ func (s *state) needsOnlyEmail(chat *Chat, messages []*ChatMessage) bool {
 	return !promised && !unanswered && !chat.awaitsFollowUp()
 }
 
-// mailInQuietTicket creates a quiet ticket for a chat, and emails lines in it.
+// mailInQuietTicket creates a quiet ticket for a chat, and emails the chat's messages from it.
 func (s *state) mailInQuietTicket(chat *Chat, messages []*ChatMessage) (result Result) {
 	by := messages[len(messages)-1].By
 	s.silently(func() {

@@ -25,7 +25,7 @@ const (
 	QuoteDisabled     QuoteCaution = "disabled"     // the department does not quote
 	QuoteConfidential QuoteCaution = "confidential" // it comes from an urgent or unstored chat
 	QuoteForged       QuoteCaution = "forged"       // its sender may be forged
-	QuoteLookedUp     QuoteCaution = "looked-up"    // staff supplied the address, which may be a namesake's
+	QuoteLookedUp     QuoteCaution = "looked-up"    // staff supplied the address, which may belong to another person with the same name
 	QuoteUnseen       QuoteCaution = "unseen"       // a recipient neither wrote nor received it
 	QuoteMayRepeat    QuoteCaution = "may-repeat"   // it may repeat redacted text
 )

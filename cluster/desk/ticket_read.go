@@ -95,7 +95,7 @@ func (r Reader) TicketOf(chat uint64) (*Ticket, error) {
 // PendingTicket returns the ticket request that is waiting for a chat's patron to give an email
 // address, or NotFound. Patrons get only Chat and At, and only until it lapses.
 func (r Reader) PendingTicket(chat uint64) (*PendingTicket, error) {
-	if _, lines, err := r.chat(chat); !lines {
+	if _, readsMessages, err := r.chat(chat); !readsMessages {
 		return nil, firstError(err, refuseField(NotFound, "pending"))
 	}
 	p, err := readOne[PendingTicket](r, key("").num(chat), "pending")
@@ -138,7 +138,8 @@ func (f *TicketFilter) lists() []TicketState {
 	return append(ticketStates(), ListSnoozed, ListSpam)
 }
 
-// patronTicketScanLimit is how many of a patron's newest tickets OtherOpenTickets and AnsweredElsewhere examine.
+// patronTicketScanLimit is how many of a patron's newest tickets OtherOpenTickets and AnsweredElsewhere
+// examine.
 const patronTicketScanLimit = 100
 
 // OtherOpenTickets lists the other readable open tickets with t's email address, newest first. They may

@@ -11,8 +11,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestTicketsSortByLongestWait: neither tags, nor colleagues who look or take it on, nor further
-// mails move a ticket.
+// TestTicketsSortByLongestWait: tagging, reading, claiming and further emails do not change a ticket's
+// position.
 func TestTicketsSortByLongestWait(t *testing.T) {
 	s := newTestStore(t)
 	later := func() { must(t, s.Advance(time.Hour)) }

@@ -16,7 +16,7 @@ import "slices"
 
 // sendAnswer emails a reply. It fails with Invalid (Field "recipients") unless all recipients are
 // participants. It adds a separate entry to each recipient's ticket, so that the patrons of merged
-// tickets don't learn of each other, and returns the Reply for the first entry.
+// tickets don't learn of each other, and returns the Result for the first entry.
 func (s *state) sendAnswer(t *Ticket, answer TicketEntry, to []string) (Result, error) {
 	if err := s.checkForwardRecipients(t, to); err != nil {
 		return Result{}, err

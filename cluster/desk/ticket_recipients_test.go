@@ -15,8 +15,7 @@ import (
 	"refdesk/cluster/lib/testenv"
 )
 
-// TestAnswerToAColleagueAlone: the patron gets nothing of it, not when it is sent again either, and
-// still waits.
+// TestAnswerToAColleagueAlone: the patron gets neither the reply nor its resend, and keeps waiting.
 func TestAnswerToAColleagueAlone(t *testing.T) {
 	s := newTestStore(t)
 	bea := "bea@patron.test"
@@ -55,8 +54,8 @@ type recipientSim struct {
 	said    []string // the commands so far
 	r       *rand.Rand
 	tickets []uint64
-	later   []func()            // answers that somebody has begun
-	named   map[string][]string // by the text of an answer: whom its writer saw named
+	later   []func()            // replies in progress
+	named   map[string][]string // by reply text: the recipients shown to its author
 	checked map[desk.EntryRef]bool
 	doors   map[string]int // how many answers have left through each
 }
@@ -307,7 +306,7 @@ func (o *recipientSim) check() {
 	})
 }
 
-// TestAnswersReachThoseWhoWereNamed sends random answers through every door.
+// TestAnswersReachThoseWhoWereNamed sends random replies through every entry point.
 func TestAnswersReachThoseWhoWereNamed(t *testing.T) {
 	doors := map[string]int{}
 	for seed := range testenv.Size[uint64](20, 60) {

@@ -235,7 +235,7 @@ func (s *state) redactAttachment(e *TicketEntry, f EntryFile) {
 	}
 }
 
-// redactMessage removes the text and files of an entry, and the chat lines that it shows.
+// redactMessage removes the text and files of an entry, and the chat messages that it shows.
 func (s *state) redactMessage(e *TicketEntry) error {
 	s.redactDerivedSubjects(e)
 	s.removeCopiesOf(e, redactedMask, true)

@@ -10,8 +10,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestResendEntry: a mail that is sent again goes to those it was for, whatever its ticket was merged
-// into. An address that was corrected since takes the old one's place.
+// TestResendEntry: a resent email goes to its original recipients, even after a merge. An address that
+// has since been corrected replaces the old one.
 func TestResendEntry(t *testing.T) {
 	bea := "bea@patron.test"
 	col := "col@patron.test"

@@ -22,8 +22,7 @@ func (s *testStore) expectOn(list desk.TicketState, want ...uint64) {
 	})
 }
 
-// TestSnoozeTicket: a ticket that was put off is on a list of its own until its day comes, or
-// its patron writes, whichever is first.
+// TestSnoozeTicket: a snoozed ticket is on its own list until the snooze ends or its patron writes.
 func TestSnoozeTicket(t *testing.T) {
 	s := newTestStore(t)
 	n := s.receiveMail("bea@patron.test", desk.AuthPass, nil).Ticket
@@ -59,7 +58,7 @@ func TestSnoozeTicket(t *testing.T) {
 		t.Error("it came back once more on its old day")
 	}
 
-	// Also one that only waits for the patron comes back: staff wanted to ask again.
+	// A pending ticket reopens too, because staff wanted to follow it up.
 	s.do(ana, &desk.ReplyTicket{Ticket: n, Text: "Which one?"})
 	putOff()
 	must(t, s.Advance(3*day))
@@ -73,8 +72,8 @@ func TestSnoozeTicket(t *testing.T) {
 	s.expectOn(desk.ListSnoozed)
 }
 
-// TestSnoozedThenMerged: whoever waits in a ticket that was put off is on the list after a merge,
-// and after that is undone if the snooze has run out.
+// TestSnoozedThenMerged: a patron who is waiting in a snoozed ticket is listed after a merge, and also
+// after the unmerge if the snooze has run out.
 func TestSnoozedThenMerged(t *testing.T) {
 	s := newTestStore(t)
 	a := s.receiveMail("bea@patron.test", desk.AuthPass, nil).Ticket

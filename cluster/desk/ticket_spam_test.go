@@ -9,8 +9,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestSpam: one command takes a ticket off the list and remembers its sender; one brings everything
-// back that came since. A checked sender isn't taken for one that was forged.
+// TestSpam: marking a ticket as spam takes it off the list and blocks its sender. Undoing that restores
+// everything received since. Forged spam does not block an authenticated sender.
 func TestSpam(t *testing.T) {
 	s := newTestStore(t)
 	bea := "bea@patron.test"
@@ -36,13 +36,13 @@ func TestSpam(t *testing.T) {
 		t.Error("the sender is still taken for a spammer")
 	}
 
-	// Who writes in another thread with the library is heard, whatever their other mails were.
+	// A blocked sender's replies in other threads are still accepted.
 	other := s.receiveMail("col@patron.test", desk.AuthPass, nil).Ticket
 	s.do(ana, &desk.MarkSpam{Ticket: other})
 	if result := s.receiveMail("col@patron.test", desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByToken, Ticket: thread}); result.Ticket != thread {
 		t.Errorf("their answer is in ticket %d", result.Ticket)
 	}
-	// Whoever gets an answer is no spammer, and can write back.
+	// A reply by staff unblocks the sender.
 	s.do(ana, &desk.ReplyTicket{Ticket: other, Text: "Sorry, we took you for a robot."})
 	s.expectOn(desk.ListSpam)
 	if next := s.receiveMail("col@patron.test", desk.AuthPass, nil).Ticket; next == other {
@@ -50,8 +50,8 @@ func TestSpam(t *testing.T) {
 	}
 }
 
-// TestSpamExemptions: the ticket is spam, but its sender isn't remembered if they are one of the
-// staff or only passed the mail on.
+// TestSpamExemptions: the ticket is marked as spam, but its sender is not blocked if they are staff or
+// only forwarded the email.
 func TestSpamExemptions(t *testing.T) {
 	s := newTestStore(t)
 	staff := ""

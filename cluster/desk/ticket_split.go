@@ -9,7 +9,7 @@ import (
 
 // SplitTicket moves a patron's message to a new ticket with the same department and assignee, and
 // leaves a link in its place. The wait for a reply moves too, and keeps its start time.
-// MergeTickets undoes it. The reply refers to the new ticket. It fails with Conflict (Field
+// MergeTickets undoes it. The result refers to the new ticket. It fails with Conflict (Field
 // "split") unless Reader.CanSplit is true.
 type SplitTicket struct{ Ticket, Entry uint64 }
 
@@ -154,7 +154,7 @@ func (s *state) dropFromWaits(t *Ticket, gone *TicketEntry) {
 }
 
 // canSplit reports whether e is a patron's message that can be split off. t is the merge root. A
-// ticket's only message, chat lines and messages in the ticket of an urgent chat cannot.
+// ticket's only message, chat messages, and messages in the ticket of an urgent chat cannot.
 func canSplit(src ReadTx, t *Ticket, e *TicketEntry) bool {
 	message := func(e *TicketEntry) bool {
 		return e.From == FromPatron && e.Held != HeldDismissed && (e.Kind == EntryMailIn || e.Kind == EntryPublic)

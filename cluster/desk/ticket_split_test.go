@@ -9,8 +9,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestSplitTicket: the writer of a message that becomes a ticket waits there since they wrote it, and in
-// the old one only for what else they asked.
+// TestSplitTicket: the wait for a split-off message moves to the new ticket and keeps its start time. Its
+// author waits in the old ticket only for their other messages.
 func TestSplitTicket(t *testing.T) {
 	bea := "bea@patron.test"
 	for name, answered := range map[string]bool{"the old question was answered": true, "it wasn't": false} {
@@ -66,9 +66,9 @@ func TestSplitTicket(t *testing.T) {
 	}
 }
 
-// TestSplitOfAStranger: somebody who was held in another's ticket gets their own, and learns
-// nothing of the other.
-func TestSplitOfAStranger(t *testing.T) {
+// TestSplitHeldEmailOfNonParticipant: the sender of an email that was held in another patron's ticket
+// gets their own ticket, and learns nothing of the other.
+func TestSplitHeldEmailOfNonParticipant(t *testing.T) {
 	s := newTestStore(t)
 	n := s.receiveMail("bea@patron.test", desk.AuthPass, nil).Ticket
 	s.do(ana, &desk.ReplyTicket{Ticket: n, Text: "Yes."})

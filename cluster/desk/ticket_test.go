@@ -163,7 +163,7 @@ func TestTicketLists(t *testing.T) {
 	})
 }
 
-// What staff of another department, patrons and nobody may not read does not exist for them.
+// Tickets are hidden from other departments' staff, patrons and anonymous actors.
 func TestTicketsAreHidden(t *testing.T) {
 	s := newTestStore(t)
 	number := s.ingest("bea@example.org", "reference")
@@ -290,8 +290,7 @@ func TestOutgoingMailWaitsForItsTime(t *testing.T) {
 	})
 }
 
-// A mail that the front end has tidied is accepted, whatever a stranger put in it, and fits into a
-// command.
+// After Tidy, any email is accepted and fits into a command, whatever its sender put in it.
 func TestTidyMailsAreAccepted(t *testing.T) {
 	testenv.SkipIfShort(t)
 	s := newTestStore(t)
@@ -365,8 +364,8 @@ func FuzzTidy(f *testing.F) {
 	})
 }
 
-// Twenty mails of one sender within ten minutes make twenty tickets; the rest goes into one, and
-// nothing goes out.
+// Twenty emails from one sender within ten minutes open twenty tickets. Further ones are collected in one
+// ticket, and trigger no email.
 func TestFlood(t *testing.T) {
 	s := newTestStore(t)
 	tickets := map[uint64]int{}
@@ -424,7 +423,7 @@ func TestReplyToLongMergeChain(t *testing.T) {
 	}
 }
 
-func TestFAQsAreRead(t *testing.T) {
+func TestFAQVisibilityAndCounters(t *testing.T) {
 	s := newTestStore(t)
 	for slug, state := range map[string]desk.FAQState{"a": desk.FAQPublished, "b": desk.FAQDraft} {
 		s.do(lena, &desk.SetFAQ{FAQ: desk.FAQ{
@@ -473,7 +472,7 @@ func TestFAQsAreRead(t *testing.T) {
 	s.view(staffOf("lena"), func(r desk.Reader) {
 		misses := r.FAQMisses(1)
 		if len(misses) != 1 || misses[0].Query != "e-books" || misses[0].Count != 3 {
-			t.Errorf("searched in vain: %v", misses)
+			t.Errorf("searches without results: %v", misses)
 		}
 	})
 }
@@ -502,7 +501,7 @@ func TestSavedReplies(t *testing.T) {
 		t.Errorf("ana's, %v:\n%s", err, diff)
 	}
 	if _, err := texts(dora, "ana"); err == nil {
-		t.Error("dora reads ana's canned replies")
+		t.Error("dora reads ana's saved replies")
 	}
 
 	s.do(ana, &desk.DeleteSavedReply{Owner: "ana", Name: "hello"})
@@ -576,7 +575,7 @@ func TestWebSessions(t *testing.T) {
 	s.assertRefused(node, &desk.OpenWebSession{Hash: hash("e"), Account: "ana"}, desk.NotAllowed)
 }
 
-// What tells who asked goes when the ticket's term is over, and not before; what was asked stays.
+// Personal data is removed when the ticket's retention period is over, and not before. The question stays.
 func TestRetentionMasksTicket(t *testing.T) {
 	s := newTestStore(t)
 	n := s.ingest("mia@example.org", "reference")

@@ -10,7 +10,7 @@ import (
 
 // Values of Result.Value for UndoReply.
 const (
-	UndoneForward  = "forward"  // the forward was removed; the reply's Ticket is its host, which has the form
+	UndoneForward  = "forward"  // the forward was removed; the result's Ticket is its host, which has the form
 	UndoneJoined   = "joined"   // the author had started another draft, which now has both
 	UndonePartly   = "partly"   // the ticket has changed since, and those changes were kept
 	UndoneContact  = "reach"    // it was the email of ContactPatron; a draft would be addressed to the wrong person

@@ -26,7 +26,7 @@ type ReplyWait struct {
 	Last   uint64 // sequence number of their newest message
 	Since  Time
 
-	InChat bool `since:"5"` // it covers only chat lines, and moves back to the chat if that resumes
+	InChat bool `since:"5"` // it covers only chat messages, and moves back to the chat if that resumes
 }
 
 // waitKey returns the value of ReplyWait.Email for an address.

@@ -13,7 +13,7 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestTicketStateTransitions tells a ticket's state after each step.
+// TestTicketStateTransitions checks a ticket's state after each step.
 func TestTicketStateTransitions(t *testing.T) {
 	bea := "bea@patron.test"
 	col := "col@patron.test"

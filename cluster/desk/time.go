@@ -28,7 +28,7 @@ func (t Time) Add(d time.Duration) Time { return t + Time(d/time.Millisecond) }
 // Sub returns t-u.
 func (t Time) Sub(u Time) time.Duration { return time.Duration(t-u) * time.Millisecond }
 
-// MaxText is the longest line, note or question, in Unicode code points.
+// MaxText is the longest chat message, note or question, in Unicode code points.
 const MaxText = 4000
 
 // Sizes of an encoded command, in bytes.

@@ -73,7 +73,7 @@ func (s *state) shiftRecords(zero record, prefix key, shift timeShift) {
 		entries := indexEntries(r)
 		changed := shift.apply(reflect.ValueOf(r).Elem())
 		if chat, ok := r.(*Chat); ok && chat.EndTime() == 0 {
-			changed = true // it may have new lines
+			changed = true // it may have new messages
 		}
 
 		// A record whose key is a time, such as an hourly count, stays in its period.

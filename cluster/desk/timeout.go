@@ -7,7 +7,8 @@ import "time"
 // Timeout identifies one of the desk's configurable timeouts.
 type Timeout uint8
 
-// The timeouts. Clocks lists their names and defaults; the setting "clock.NAME" overrides one.
+// The timeouts. The function Timeouts lists their names and defaults; the setting "clock.NAME" overrides
+// one.
 const (
 	TimeoutTyping         Timeout = iota // lifetime of a typing indicator
 	TimeoutTabHidden                     // delay before "tab hidden" is shown
@@ -17,7 +18,7 @@ const (
 	TimeoutResumable                     // an ended chat may be continued by its patron
 	TimeoutRingAck                       // ring not received → session counts as lost
 	TimeoutRingRepeat                    // ring is repeated
-	TimeoutRingFallback                  // backups ring
+	TimeoutRingFallback                  // fallback staff ring
 	TimeoutClaimDeadline                 // everyone rings
 	TimeoutStreamResume                  // XEP-0198 resumption window
 	TimeoutOperatorGrace                 // operator disconnected → the patron is notified
@@ -28,7 +29,7 @@ const (
 	TimeoutInvite                        // lifetime of an invitation
 	TimeoutAutoAway                      // away without a status text still counts as available
 	TimeoutHeld                          // lifetime of a HeldText
-	TimeoutReopen                        // a patron's line reopens a chat that staff closed
+	TimeoutReopen                        // a patron's message reopens a chat that staff closed
 	TimeoutSilentNotify                  // patron silent → the owner is notified
 	TimeoutSilentWarn                    // patron silent → the widget asks if they are there
 	TimeoutSilentEnd                     // patron silent → the chat ends

@@ -20,7 +20,7 @@ const (
 	TimerRingAck    TimerKind = "ring-ack"    // check whether a ring was received
 	TimerSilent     TimerKind = "silent"      // next stage of the patron's silence
 	TimerPromise    TimerKind = "promise"     // a promised wait is over
-	TimerPurge      TimerKind = "purge"       // delete the lines of a chat that mustn't be stored
+	TimerPurge      TimerKind = "purge"       // delete the messages of a chat that mustn't be stored
 	TimerWrapUp     TimerKind = "wrap-up"     // stop waiting for the owner to wrap up a chat
 	TimerDuty       TimerKind = "duty"        // a duty state may change; Name = account
 	TimerAbsent     TimerKind = "absent"      // on-duty staff did not reconnect in time; Name = account
@@ -43,8 +43,8 @@ const (
 	TimerHelpReport TimerKind = "help-told" // tell the caller whom the call has reached
 )
 
-// Timer is a timer. The leader proposes FireTimer when it is due, which does nothing if the timer was
-// stopped in the meantime.
+// Timer is a stored deadline. The leader proposes FireTimer when it is due, which does nothing if the
+// timer was stopped in the meantime.
 type Timer struct {
 	Kind TimerKind
 	Chat uint64
@@ -54,7 +54,7 @@ type Timer struct {
 
 func timerKey(kind TimerKind, chat uint64) key { return key("").word(string(kind)).num(chat) }
 func (timer *Timer) table() Table              { return "due" }
-func (timer *Timer) key() key { return timerKey(timer.Kind, timer.Chat) + key(timer.Name) }
+func (timer *Timer) key() key                  { return timerKey(timer.Kind, timer.Chat) + key(timer.Name) }
 
 func (timer *Timer) entries() []IndexEntry {
 	return []IndexEntry{{byTime, string(key("").num(uint64(timer.At)))}}

@@ -56,8 +56,8 @@ func (x *corruptStore) check(t *rapid.T, what string, err error) bool {
 	return x.sound < 0
 }
 
-// Wherever a command meets a damaged record, Apply says so. It neither refuses, nor accepts, nor
-// panics over what it finds no longer.
+// If a command reads a corrupt record, Apply returns the error. It must not refuse the command, accept
+// it, or panic because the record is missing.
 func TestDamageFailsTheCommand(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		m := library(t)
@@ -119,7 +119,7 @@ func argumentsFor(method reflect.Type, given []any) (args []reflect.Value, ok bo
 	return args, true
 }
 
-// A patron who asks for the staff gets none, and the View is refused although the function saw no error.
+// A patron who lists the staff gets none, and the View fails although its function saw no error.
 func TestUnauthorizedReadFailsView(t *testing.T) {
 	s := newTestStore(t)
 	err := s.View(t.Context(), desk.PatronActor("a token"), func(r desk.Reader) error {

@@ -29,8 +29,8 @@ func (p *VerifyReport) addProblem(format string, args ...any) {
 }
 
 // Verify checks all records of one state for problems that no sequence of commands can cause: a
-// digest that doesn't match the records, missing lines, a file without its record, events out of
-// order, two owners at once, a key whose line is missing or belongs to another key too. It returns
+// digest that doesn't match the records, missing messages, a file without its record, events out of
+// order, two owners at once, a key whose message is missing or belongs to another key too. It returns
 // an error if damage prevented it from finishing.
 func Verify(src ReadTx) (*VerifyReport, error) {
 	p := &VerifyReport{}
@@ -66,7 +66,7 @@ func (p *VerifyReport) checkDigest(src ReadTx, m *meta) {
 	}
 }
 
-// checkMessages checks that each chat has all its lines.
+// checkMessages checks that each chat has all its messages.
 func (p *VerifyReport) checkMessages(src ReadTx, m *meta) {
 	var known uint64
 	for chat := range each[Chat](src, Range{}) {
@@ -74,7 +74,7 @@ func (p *VerifyReport) checkMessages(src ReadTx, m *meta) {
 		var n, seq uint64
 		for l := range each[ChatMessage](src, Range{Prefix: string(chatKey(chat.Number))}) {
 			n++
-			if n == 1 && chat.NoStore && chat.Masked { // added after the earlier lines were purged
+			if n == 1 && chat.NoStore && chat.Masked { // added after the earlier messages were purged
 				n = l.Number
 			}
 			if l.Number != n {
@@ -92,7 +92,7 @@ func (p *VerifyReport) checkMessages(src ReadTx, m *meta) {
 			}
 		}
 
-		if n != chat.MessageCount && (n > 0 || !chat.NoStore || !chat.Masked) { // NoStore chats lose their lines
+		if n != chat.MessageCount && (n > 0 || !chat.NoStore || !chat.Masked) { // NoStore chats lose their messages
 			p.addProblem("chat %d: it ends with line %d, not with %d", chat.Number, n, chat.MessageCount)
 		}
 		if (chat.State == Claimed) != (chat.Owner != "") && (chat.State == Claimed || chat.State == Waiting) {
@@ -128,7 +128,7 @@ func (p *VerifyReport) checkEvents(src ReadTx, m *meta) {
 	for e := range each[Event](src, Range{}) {
 		p.Events++
 		previous := e.Seq - 1
-		if e.Kind == ConversationImported { // its lines have seqs of their own
+		if e.Kind == ConversationImported { // its messages have seqs of their own
 			previous -= e.N
 		}
 		if last != 0 && !onlyGapsUntil(previous) {
@@ -156,7 +156,7 @@ func (p *VerifyReport) checkEvents(src ReadTx, m *meta) {
 	}
 }
 
-// checkChatMessagePosted compares a ChatMessagePosted event with its line.
+// checkChatMessagePosted compares a ChatMessagePosted event with its message.
 func (p *VerifyReport) checkChatMessagePosted(src ReadTx, e *Event) {
 	m := load[ChatMessage](src, chatMessageKey(e.Chat, e.MessageNumber))
 	if m != nil && m.Seq != e.Seq {
@@ -180,9 +180,9 @@ func (p *VerifyReport) checkOwner(owner map[uint64]string, e *Event) {
 	}
 }
 
-// checkKeys compares the replies stored under idempotency keys with the records.
+// checkKeys compares the results stored under idempotency keys with the records.
 func (p *VerifyReport) checkKeys(src ReadTx, m *meta) {
-	lines := map[[2]uint64]bool{}
+	hasKey := map[[2]uint64]bool{}
 	for k := range each[keyRecord](src, Range{}) {
 		p.Keys++
 		r := k.Reply
@@ -197,16 +197,16 @@ func (p *VerifyReport) checkKeys(src ReadTx, m *meta) {
 		}
 
 		at := [2]uint64{r.Chat, r.MessageNumber}
-		if lines[at] {
+		if hasKey[at] {
 			p.addProblem("chat %d: line %d has two patron idempotency keys", r.Chat, r.MessageNumber)
 		}
 
-		lines[at] = true
+		hasKey[at] = true
 		p.checkAcknowledged(src, r)
 	}
 }
 
-// checkAcknowledged checks that a line exists that was acknowledged to a patron.
+// checkAcknowledged checks that a message exists that was acknowledged to a patron.
 func (p *VerifyReport) checkAcknowledged(src ReadTx, r Result) {
 	m := load[ChatMessage](src, chatMessageKey(r.Chat, r.MessageNumber))
 	if m != nil && m.Seq == r.Seq {

@@ -46,7 +46,7 @@ func TestVerifyAcceptsReachableStates(t *testing.T) {
 	})
 }
 
-// A renewed desk knows of no connection, and of everything else.
+// A restore ends all connections, and keeps everything else.
 func TestRestoreEndsConnections(t *testing.T) {
 	m := desktest.NewMemory()
 	for _, env := range desktest.CurrentLibraryLog() {
@@ -88,7 +88,7 @@ func TestRestoreEndsConnections(t *testing.T) {
 		t.Errorf("the chat: %+v, %v", chat, err)
 	}
 
-	// A patron may have an e-mail about ticket 2, which came after the backup.
+	// A patron may have an email about ticket 2, which came after the backup.
 	ask := desk.Request{Actor: desk.Actor{Kind: desk.AdminKind}, Command: &desk.OpenTicket{Department: "reference", Subject: "Maps"}}
 	if result, _, err := desk.Apply(m, desk.Envelope{Request: ask, Stamp: desktest.Start.Add(2)}); err != nil || result.Ticket != 10_002 {
 		t.Errorf("the next ticket is %d, %v", result.Ticket, err)
@@ -98,19 +98,19 @@ func TestRestoreEndsConnections(t *testing.T) {
 	}
 }
 
-// What no command does is objected to.
+// Verify reports states that no command can produce.
 func TestVerifyFindsProblems(t *testing.T) {
 	for rule, harm := range map[string]struct {
 		do   func(m *desktest.Memory)
 		want string
 	}{
 		"a record that another hand changed": {func(m *desktest.Memory) { m.Put("setting", "x", []byte("\x01\x01x\x01y"), nil, nil) }, "don't match their stored digest"},
-		"a line that is gone": {func(m *desktest.Memory) {
+		"a missing message": {func(m *desktest.Memory) {
 			for k := range m.Scan("line", desk.Range{Limit: 1}) {
 				m.Delete("line", k, nil)
 			}
 		}, "found line"},
-		"the last line gone": {func(m *desktest.Memory) {
+		"the last message missing": {func(m *desktest.Memory) {
 			for k := range m.Scan("line", desk.Range{Limit: 1, Desc: true}) {
 				m.Delete("line", k, nil)
 			}

@@ -26,7 +26,7 @@ const (
 // change.
 type WebhookType string
 
-// The types of message. An alarm's type is WebhookAlert, a dot and its kind.
+// The types of message. An alert's type is WebhookAlert, a dot and its kind.
 const (
 	ChatWaitingType    WebhookType = "chat.waiting"
 	ChatMissedType     WebhookType = "chat.missed"
@@ -44,10 +44,10 @@ const (
 	NodesType         WebhookType = WebhookAlert + ".nodes"
 )
 
-// IsAlert reports whether a message is an alarm.
+// IsAlert reports whether a message is an alert.
 func (t WebhookType) IsAlert() bool { return strings.HasPrefix(string(t), string(WebhookAlert)+".") }
 
-// WebhookTypes lists the types that a webhook can subscribe to. WebhookAlert covers all alarms.
+// WebhookTypes lists the types that a webhook can subscribe to. WebhookAlert covers all alerts.
 func WebhookTypes() []WebhookType {
 	return []WebhookType{
 		ChatWaitingType, ChatMissedType, ChatClosedType,

@@ -70,7 +70,7 @@ func (h *webhookDesk) deliverAll() (out []string) {
 	}
 }
 
-// TestEventsQueueWebhookMessages: each kind of event once, in order, and only what somebody has asked for.
+// TestEventsQueueWebhookMessages: each subscribed type of event is queued once, in order, and no other.
 func TestEventsQueueWebhookMessages(t *testing.T) {
 	h := newWebhookDesk(t, desk.Webhook{ID: "all", Kind: desk.WebhookJSON, Types: desk.WebhookTypes()})
 	must(t, h.Admin(&desk.AddWebhook{Webhook: desk.Webhook{
@@ -120,8 +120,8 @@ func TestEventsQueueWebhookMessages(t *testing.T) {
 	}
 }
 
-// TestWebhookRetries: with growing pauses, in order for one chat, without holding up
-// the others, until the desk gives up.
+// TestWebhookRetries: retries back off until the desk gives up. They keep one chat's messages in order
+// without blocking other chats.
 func TestWebhookRetries(t *testing.T) {
 	h := newWebhookDesk(t, desk.Webhook{
 		ID:    "counter",
@@ -190,7 +190,7 @@ func TestWebhookRetries(t *testing.T) {
 	}
 }
 
-// TestWebhookTest: one message, once, that counts as lost for nobody.
+// TestWebhookTest: a test message is sent once, and never counts as lost.
 func TestWebhookTest(t *testing.T) {
 	h := newWebhookDesk(t, desk.Webhook{ID: "try", Kind: desk.WebhookSlack, Types: []desk.WebhookType{desk.WebhookAlert}})
 	must(t, h.Admin(&desk.SendTestWebhook{ID: "try"}))
@@ -223,8 +223,8 @@ func TestWebhookTest(t *testing.T) {
 	}
 }
 
-// TestConfiguredWebhooks: they are those of the configuration, keep what waits for them, and admins
-// can't remove them.
+// TestConfiguredWebhooks: these webhooks mirror the configuration, keep their pending messages, and
+// cannot be removed by admins.
 func TestConfiguredWebhooks(t *testing.T) {
 	h := newWebhookDesk(t, desk.Webhook{ID: "own", Kind: desk.WebhookJSON, Types: []desk.WebhookType{desk.WebhookAlert}})
 	configure := func(ids ...string) {

@@ -37,7 +37,7 @@ func (a action) chatVerbs() verbs {
 		"note":        &desk.PostChatMessage{Chat: a.n, Kind: desk.NoteMessage, Text: a.text},
 		"hold":        &desk.HoldText{Chat: a.n, Text: a.text, Why: "slip"},
 		"send":        &desk.SendHeld{Chat: a.n},
-		"redact":      redact, // CHAT LINE|WORD
+		"redact":      redact, // CHAT MESSAGE|WORD
 		"still":       &desk.AskStillThere{Chat: a.n},
 		"contact":     &desk.SetContact{Chat: a.n, Email: a.text},
 		"ask-contact": &desk.RequestContact{Chat: a.n},
@@ -223,7 +223,7 @@ func (s *scenario) printQuery(t *testing.T, out *strings.Builder, what string) {
 			left, to, until, err := r.RepliesByMail(n)
 			printf("%v to=%q until %s", left, to, formatTime(until))
 			return err
-		case "said": // the chat's lines in its ticket
+		case "said": // the chat's messages in its ticket
 			all, err := r.TicketChatMessages(n, 0)
 			for _, x := range all {
 				printf("%d %s: %s file=%v", x.Message.Number, x.Message.From, x.Message.Text, x.File != nil)

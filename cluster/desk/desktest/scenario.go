@@ -27,7 +27,7 @@ import (
 //	ana: connect → ok
 //	…
 //
-// The output shows each reply and the events that it caused. "look N" prints a ticket, and "term N"
+// The output shows each result and the events that it caused. "look N" prints a ticket, and "term N"
 // sets the Raft term. The "library" directive resets the store to the Store.Library fixture.
 // "library level=N" starts at the previous release's level, and "desk: level N" upgrades from there.
 // Run go test -rewrite to update the expected output.
@@ -98,7 +98,7 @@ func (s *scenario) runLine(t *testing.T, out *strings.Builder, line string) {
 	}
 }
 
-// runAction runs one action and returns its formatted reply.
+// runAction runs one action and returns its formatted result.
 func (s *scenario) runAction(t *testing.T, line string) string {
 	name, command, ok := strings.Cut(line, ": ")
 	if !ok {

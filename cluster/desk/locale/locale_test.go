@@ -23,7 +23,7 @@ func TestComplete(t *testing.T) {
 	}
 }
 
-// TestLoadReportsErrors has files that somebody has corrected in a hurry.
+// TestLoadReportsErrors loads translation files with typical editing errors.
 func TestLoadReportsErrors(t *testing.T) {
 	whole, err := fs.ReadFile(Files, "es.json")
 	if err != nil {
@@ -124,8 +124,8 @@ func TestFill(t *testing.T) {
 	}
 }
 
-// TestBidiIsolation: a name in other letters would reorder the words around it, and a mark
-// beside a link would break it.
+// TestBidiIsolation: a name in another script would reorder the words around it, and a bidi mark next to
+// a link would break the link.
 func TestBidiIsolation(t *testing.T) {
 	const begin, end = "\u2068", "\u2069"
 	for _, c := range []struct {
@@ -178,8 +178,8 @@ func forEachText(f func(l *Language, key, text string)) {
 	}
 }
 
-// TestTextsUsePlainLanguage holds the sentences to what somebody of twelve reads with ease: they are short,
-// and so are their words.
+// TestTextsUsePlainLanguage checks that sentences and words are short enough for a twelve-year-old to
+// read.
 func TestTextsUsePlainLanguage(t *testing.T) {
 	ends := regexp.MustCompile(`[.!?:;؟。！？：\n](?:\s|$)|[。！？：]`)
 	forEachText(func(l *Language, key, text string) {
@@ -204,7 +204,7 @@ func TestTextsUsePlainLanguage(t *testing.T) {
 	})
 }
 
-// TestTextsAvoidStaffJargon holds the texts to the words for patrons.
+// TestTextsAvoidStaffJargon checks that the texts use only words that patrons know.
 func TestTextsAvoidStaffJargon(t *testing.T) {
 	ours := regexp.MustCompile(`(?i)\b(patron|operator|ticket|desk|queue|claim|node|agent|guest|session|token)s?\b`)
 	forEachText(func(l *Language, key, text string) {
@@ -214,7 +214,7 @@ func TestTextsAvoidStaffJargon(t *testing.T) {
 	})
 }
 
-// TestPlural has what CLDR says, in a language with many forms.
+// TestPlural checks the CLDR plural rules of a language with many forms.
 func TestPlural(t *testing.T) {
 	texts := Texts{"lang": "ar", "a": "other", "a:zero": "zero", "a:one": "one", "a:two": "two", "a:few": "few", "a:many": "many"}
 	var got []string
@@ -226,7 +226,7 @@ func TestPlural(t *testing.T) {
 	}
 }
 
-// FuzzLoad has files as people may leave them: Load returns languages that work, or an error.
+// FuzzLoad checks that Load returns either working languages or an error, however a file was edited.
 func FuzzLoad(f *testing.F) {
 	en, err := fs.ReadFile(Files, "en.json")
 	if err != nil {

@@ -16,7 +16,7 @@ type DayCoverage struct {
 }
 
 // Coverage describes the days from first to last inclusive. Unlike the stored calendar, it works for
-// any date. An unknown time zone counts as UTC. Absences are those at now.
+// any date. An unknown time zone counts as UTC. Out-of-office periods are those at now.
 func Coverage(rd desk.Reader, d desk.Department, first, last desk.Day, now desk.Time) ([]DayCoverage, error) {
 	own, err := expandRange(rd, d.ID, first-1, last)
 	if err != nil {

@@ -54,8 +54,8 @@ func TestParseTimes(t *testing.T) {
 	}
 }
 
-// Whatever way a date is written, it is read as that day or refused as ambiguous; and one that
-// can't be ambiguous shows how a column is meant.
+// A date in any format is either parsed correctly or refused as ambiguous. An unambiguous one determines
+// the order of its column.
 func TestDatesInAnySpelling(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		at := time.Date(2027, 1, 1, 0, 0, 0, 0, time.UTC).AddDate(0, 0, rapid.IntRange(0, 3000).Draw(t, "day"))
@@ -92,7 +92,7 @@ func TestParseTimestamp(t *testing.T) {
 		"Tue, 14 Jul 2026 17:02:33", "July 14, 2026, 5:02:33 p.m.", "2026-07-14 16:02:33 UTC", "17:02:33 14 July 2026", "46217.710104",
 	} {
 		if got, err := ParseTimestamp(text, DayFirst, dublin); err != nil || !got.Equal(want) {
-			t.Errorf("ParseMoment(%q) = %s, %v, want %s", text, got.UTC(), err, want.UTC())
+			t.Errorf("ParseTimestamp(%q) = %s, %v, want %s", text, got.UTC(), err, want.UTC())
 		}
 	}
 
@@ -105,7 +105,7 @@ func TestParseTimestamp(t *testing.T) {
 
 	for _, text := range []string{"", "17:02", "2026-07-14 17:75", "31.11.2026 10:00"} {
 		if got, err := ParseTimestamp(text, UnknownOrder, dublin); err == nil {
-			t.Errorf("ParseMoment(%q) = %s, want an error", text, got)
+			t.Errorf("ParseTimestamp(%q) = %s, want an error", text, got)
 		}
 	}
 }

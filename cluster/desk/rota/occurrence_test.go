@@ -20,8 +20,7 @@ func day(t *testing.T, date string) desk.Day {
 	return desk.DayOf(at)
 }
 
-// A shift lasts from when the clocks of the place show its beginning to when they show its end,
-// also where they jump.
+// A shift starts and ends at its local wall-clock times, even across a DST transition.
 func TestShiftsAcrossDST(t *testing.T) {
 	for _, tc := range []struct {
 		name, zone, day string
@@ -111,7 +110,7 @@ func TestPatternsOfDays(t *testing.T) {
 	}
 }
 
-// Before its first day and after its last a rota says nothing: everybody is on, as without one.
+// Outside its date range a rota does not apply, so all staff are on shift.
 func TestRotaAppliesWithinItsDateRange(t *testing.T) {
 	now := time.Date(2026, 12, 17, 12, 0, 0, 0, time.UTC)
 	d := desk.Department{ID: "d", TimeZone: "Europe/Dublin", Hours: AlwaysOpen()}
@@ -146,8 +145,7 @@ func TestRotaAppliesWithinItsDateRange(t *testing.T) {
 	}
 }
 
-// On a day when the department is closed nobody is on, whatever the rota says: neither on an
-// ordinary one nor on a special one.
+// No one is on shift while the department is closed, whether by its regular or its special hours.
 func TestNobodyWorksOnClosedDays(t *testing.T) {
 	now := time.Date(2026, 12, 21, 12, 0, 0, 0, time.UTC)
 	shifts := []desk.Shift{{Staff: "ana", Days: 127, Every: 1, From: 540, To: 600}}
@@ -189,8 +187,7 @@ func TestNobodyWorksOnClosedDays(t *testing.T) {
 	}
 }
 
-// The fullest rota there may be still makes a calendar that fits into a command and reaches until
-// the next one is made.
+// The largest allowed rota yields a calendar that fits into a command and lasts until the next refresh.
 func TestFullRotaFitsInCommand(t *testing.T) {
 	now := time.Date(2026, 12, 17, 12, 0, 0, 0, time.UTC)
 	shifts := make([]desk.Shift, desk.MaxShifts)

@@ -30,8 +30,8 @@ type DutyPreviewDay struct {
 	On  []string `json:"on"`  // "9:00-13:00 Ana Lima, Ben Okoro"
 }
 
-// outlookDays is the number of days in a DutyPreview.
-const outlookDays = 7
+// previewDays is the number of days in a DutyPreview.
+const previewDays = 7
 
 // Preview shows the effect of replacing a department's rota with shifts at time now.
 func Preview(rd desk.Reader, d desk.Department, shifts []desk.Shift, now time.Time) (DutyPreview, error) {
@@ -62,7 +62,7 @@ func Preview(rd desk.Reader, d desk.Department, shifts []desk.Shift, now time.Ti
 
 	out := DutyPreview{Now: v.describeNow(d, transition, desk.TimeOf(now)), Gaps: []string{}}
 	from := now.In(zone)
-	for range outlookDays {
+	for range previewDays {
 		y, m, day := from.Date()
 		next := time.Date(y, m, day+1, 0, 0, 0, 0, zone)
 		span := desk.Interval{From: desk.TimeOf(from), To: desk.TimeOf(next)}
@@ -85,8 +85,8 @@ func Preview(rd desk.Reader, d desk.Department, shifts []desk.Shift, now time.Ti
 // addFirstWeek sets FirstDay and FirstWeek, unless Days has all shifts of that week.
 func (o *DutyPreview) addFirstWeek(rd desk.Reader, d desk.Department, shifts []desk.Shift, today desk.Day) error {
 	first, _ := Span(shifts)
-	later, err := OpenOccurrences(d, SpecialHoursOf(rd, d.ID), shifts, max(first, today+outlookDays), first+outlookDays-1)
-	if err != nil || (len(later) == 0 && first < today+outlookDays) {
+	later, err := OpenOccurrences(d, SpecialHoursOf(rd, d.ID), shifts, max(first, today+previewDays), first+previewDays-1)
+	if err != nil || (len(later) == 0 && first < today+previewDays) {
 		return err
 	}
 
@@ -98,7 +98,7 @@ func (o *DutyPreview) addFirstWeek(rd desk.Reader, d desk.Department, shifts []d
 
 	v := previewData{names: rd.StaffNames(), shifts: calendar.Shifts}
 	o.FirstDay = FormatLongDate(first)
-	for day := first; day < first+outlookDays; day++ {
+	for day := first; day < first+previewDays; day++ {
 		span := desk.Interval{From: desk.TimeOf(WallTime(zone, day, 0)), To: desk.TimeOf(WallTime(zone, day+1, 0))}
 		o.FirstWeek = append(o.FirstWeek, DutyPreviewDay{Day: DateOf(day).Format("Mon 2 Jan"), On: v.describeShifts(span, zone)})
 	}

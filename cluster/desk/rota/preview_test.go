@@ -12,8 +12,8 @@ import (
 	"refdesk/cluster/desk/rota"
 )
 
-// TestDutyPreview looks at rotas before they are there: on a Monday at ten, in a department that opens
-// from nine to five.
+// TestDutyPreview previews unsaved rotas on a Monday at 10:00, in a department that is open from 9:00 to
+// 17:00.
 func TestDutyPreview(t *testing.T) {
 	s := desktest.NewCurrentStore()
 	if err := s.Library(); err != nil {

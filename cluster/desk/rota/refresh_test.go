@@ -124,7 +124,7 @@ func TestRefreshRetriesAfterConcurrentChange(t *testing.T) {
 	}
 }
 
-// Who is on for one department all the time is told all the same when a shift for another begins.
+// Staff who are always on duty for one department are still notified when a shift for another begins.
 func TestShiftNotifiesStaffOnDutyElsewhere(t *testing.T) {
 	s := newStore(t, desk.Shift{
 		Staff: "ana",

@@ -128,7 +128,7 @@ line 7: 16/03/2027 10:00 is in the future; skipped
 	}
 }
 
-// Zendesk's comments stand in rows of their own, not always one after the other.
+// Zendesk exports each comment as a row, and a ticket's rows need not be adjacent.
 func TestARowForEachMessage(t *testing.T) {
 	file := `Ticket ID,Subject,Created at,Author,Comment,Public
 12,Renewal,2026-03-14 10:05,Bea Lee,<p>It is reserved.</p>,true
@@ -195,8 +195,7 @@ func TestReadReportsProblems(t *testing.T) {
 	}
 }
 
-// Who speaks stays who they are, and nothing that was said is lost, however long and whatever it
-// looks like.
+// Every message keeps its speaker and its text, whatever its length and content.
 func TestImportKeepsAllText(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		words := rapid.StringMatching(`[a-zé<&:,;"]{1,5}( [a-zé(){}\n]{1,5}){0,3}`)
@@ -254,7 +253,7 @@ func FuzzRead(f *testing.F) {
 	})
 }
 
-// A conversation of many megabytes is none. It costs the others nothing.
+// A conversation of many megabytes is skipped without affecting the others.
 func TestALongConversation(t *testing.T) {
 	long := strings.Repeat("a: b\nc: d\n", maxConversationBytes/10)
 	file := "Timestamp,Transcript\n2026-01-01,\"" + strings.ReplaceAll(long, "\n", "\v") + "\"\n2026-01-02,Mia: Hello\n"

@@ -101,7 +101,7 @@ func TestReadTable(t *testing.T) {
 	}
 }
 
-// What was exported as a table is read as it was, and is no formula to a spreadsheet.
+// An exported table reads back unchanged, and none of its cells is a formula.
 func TestTableRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		text := rapid.StringOfN(rapid.RuneFrom([]rune("a é=+-@'\",;\n*_")), 0, 12, -1)
@@ -137,7 +137,7 @@ func TestTableRoundTrip(t *testing.T) {
 	})
 }
 
-// Whatever a file holds, what is read of it can be kept.
+// Whatever a file contains, the FAQs that are read from it can be stored.
 func FuzzTable(f *testing.F) {
 	f.Add([]byte("question,answer\nQ,A\n"))
 	f.Add([]byte("question;answer;topics;state\n\"Q\";\"<p>A</p>\";a|b;x\n"))

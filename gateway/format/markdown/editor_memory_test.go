@@ -45,7 +45,8 @@ func TestAnswerThatRendersNothingOpensAsMarkdown(t *testing.T) {
 // maxImportedHTML is the size of the largest cell that an import parses as HTML.
 const maxImportedHTML = 512 << 10
 
-// convertHostileHTML passes HTML that is just within and beyond the estimate's limit to the editor and an import.
+// convertHostileHTML passes HTML that is just within and beyond the estimate's limit to the editor and an
+// import.
 func convertHostileHTML() {
 	for _, piece := range []string{"<p>x", "<td>x", "x"} {
 		for _, tags := range []int{0, 30, 400} {

@@ -53,7 +53,7 @@ type localTime struct {
 }
 
 // parseTime parses a DATE or DATE-TIME (RFC 5545 §3.3.4, §3.3.5). Some applications invent their
-// own TZIDs, so an unknown one falls back to the department's zone with a remark.
+// own TZIDs, so an unknown one falls back to the department's zone with a warning.
 func (imp *importer) parseTime(p property, value string) (localTime, error) {
 	value = strings.ToUpper(strings.TrimSpace(value))
 	if len(value) == 8 {

@@ -23,7 +23,7 @@ const (
 
 // Imported is the result of Import.
 type Imported struct {
-	sheet.Report // remarks are sorted by line
+	sheet.Report // warnings are sorted by line
 	Shifts       []desk.Shift
 	Over         int // number of past shifts that were skipped
 
@@ -42,11 +42,11 @@ type ImportOptions struct {
 }
 
 // Import parses an iCalendar file (RFC 5545) or a table (see canonicalColumns) into a department's
-// shifts. staff lists all accounts, and o.Given overrides the table's column mapping. Invalid entries
+// shifts. staff lists all accounts, and o.Overrides changes a table's column mapping. Invalid entries
 // are skipped and reported with their line numbers.
 //
-// Import fails if the file is too large or in neither format. If o.Order is Unsure and the day/month
-// order cannot be inferred, the error is an *AmbiguousDates.
+// Import fails if the file is too large or in neither format. If o.Order is unknown and the day/month
+// order cannot be inferred, the error is a *rota.AmbiguousDates.
 func Import(data []byte, d desk.Department, staff []*desk.Staff, now time.Time, o ImportOptions) (Imported, error) {
 	if len(data) > MaxFile {
 		return Imported{}, fmt.Errorf("the file is larger than %d KiB; export fewer weeks", MaxFile>>10)

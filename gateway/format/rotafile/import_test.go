@@ -182,8 +182,8 @@ func TestMovedOccurrenceOfRecurringEvent(t *testing.T) {
 	}
 }
 
-// From one day on somebody else has a series, or has it on another day: an event with the same UID
-// says so (RFC 5545 §3.2.13).
+// An event with the same UID can give the rest of a series to another person, or move it to another day
+// (RFC 5545 §3.2.13).
 func TestThisAndFutureOverride(t *testing.T) {
 	series := "BEGIN:VCALENDAR\nBEGIN:VEVENT\nUID:1\nSUMMARY:ana\nDTSTART:20261221T090000\nDURATION:PT1H\nRRULE:FREQ=WEEKLY;BYDAY=MO;COUNT=5\nEND:VEVENT\n"
 	ben := "BEGIN:VEVENT\nUID:1\nRECURRENCE-ID;RANGE=THISANDFUTURE:20270104T090000\nSUMMARY:Ben Okoro\nDTSTART:20270105T140000\nDURATION:PT1H\nEND:VEVENT\n"
@@ -293,7 +293,7 @@ func TestReadIsBounded(t *testing.T) {
 	}
 }
 
-// Whatever a file holds, what is read of it is fit for the desk.
+// Whatever a file contains, the shifts that are read from it are valid for the desk.
 func FuzzRead(f *testing.F) {
 	f.Add([]byte(vevent("SUMMARY:ana", "DTSTART;TZID=Europe/Dublin:20261207T090000", "DURATION:PT4H", "RRULE:FREQ=WEEKLY;INTERVAL=2;WKST=SU;BYDAY=MO,SU;COUNT=9", "EXDATE:20261221T090000")))
 	f.Add([]byte(vevent("SUMMARY:ana", "DTSTART;VALUE=DATE:20261207", "RRULE:FREQ=DAILY;UNTIL=20270101", "UID:1")))

@@ -58,7 +58,7 @@ func formatResult(t *Table, err error) string {
 	return strings.Join(out, " ")
 }
 
-// TestWrite: what is written says the same when it is read, and no cell is a formula.
+// TestWrite: an export reads back unchanged, and no cell is a formula.
 func TestWrite(t *testing.T) {
 	var b bytes.Buffer
 	err := Write(&b, []*desk.SavedReply{{Name: "a.b", Text: "=1+1\n\"x\", {name|there}"}, {Owner: "ana", Name: "c", Text: "ü"}})

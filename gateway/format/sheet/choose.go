@@ -23,7 +23,7 @@ type sheetChoice struct {
 	layout
 }
 
-// note adds a remark to r if the user may have expected a different sheet.
+// note adds a warning to r if the user may have expected a different sheet.
 func (c sheetChoice) note(r *Report, k TableKind) {
 	var unread []string
 	for _, name := range slices.Concat(c.Alike, c.Other) {

@@ -20,13 +20,13 @@ type match struct {
 	rank  int
 }
 
-// Rank adjustments. Both exceed the number of fallback groups in any Names.
+// Rank adjustments. Both exceed the number of fallback groups in any Headings.
 const (
 	qualifiedPenalty = 10  // the heading matches only in translation or without its suffix
 	givenBonus       = 100 // the user mapped the column
 )
 
-// headingIndex is Names indexed by heading.
+// headingIndex is Headings, indexed by heading.
 type headingIndex map[string]match
 
 func (n Headings) index() headingIndex {

@@ -287,7 +287,7 @@ func (r Row) hasOneValue() bool {
 	return values == 1
 }
 
-// noteTotals names the rows that are skipped as totals, with one remark for each label.
+// noteTotals names the rows that are skipped as totals, with one warning for each label.
 func (t *Table) noteTotals(r *Report) {
 	var labels []string
 	lines := map[string][]int{}

@@ -119,7 +119,7 @@ func (t *Table) skips(c hiddenCause) bool {
 }
 
 // NoteHidden asks about the hidden and struck-out cells among those that were imported, and repeats
-// the answered doubts for those that were left out. imported holds the Place of each imported row from
+// the answered doubts for those that were left out. imported holds the RowPosition of each imported row from
 // Next or Rows.
 func (t *Table) NoteHidden(r *Report, imported []RowPosition) {
 	if !t.HasHiddenCells() {

@@ -16,7 +16,7 @@ type Report struct {
 	Columns  []Column
 	Unread   []string  // unrecognised headings
 	Remarks  []Warning // warnings about skipped or reinterpreted rows
-	More     int       // number of remarks dropped beyond maxRemarks
+	More     int       // number of warnings dropped beyond maxRemarks
 	Skipped  int       // number of skipped rows
 
 	Values    []*ValueColumn // see Mapper
@@ -37,7 +37,7 @@ type Report struct {
 // Column maps a heading to the field that it holds, or to "" if it is unrecognised.
 type Column struct{ Heading, Holds string }
 
-// Warning is a warning about a row or about the whole file.
+// Warning reports a problem with a row or with the whole file.
 type Warning struct {
 	Line int // first line of the row, from 1; 0 for the whole file
 	Text string
@@ -50,7 +50,7 @@ const (
 	skippedSuffix = "; skipped"
 )
 
-// Note adds a remark without counting the row as skipped.
+// Note adds a warning without counting the row as skipped.
 func (r *Report) Note(line int, format string, args ...any) {
 	if len(r.Remarks) == maxRemarks {
 		r.More++
@@ -73,7 +73,7 @@ func (r *Report) GiveUp() error {
 	return r.Nothing(fmt.Sprintf("more than %d of its rows can't be read", maxSkipped))
 }
 
-// Nothing returns the error for a file without usable rows: text, followed by the first remark
+// Nothing returns the error for a file without usable rows: text, followed by the first warning
 // about a row.
 func (r *Report) Nothing(text string) error {
 	for _, m := range r.Remarks {

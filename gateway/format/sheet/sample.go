@@ -100,7 +100,7 @@ func (t *Table) DefaultField(heading string) string {
 	return t.kind.lookup(t.kind.Names.index(), heading).field
 }
 
-// Clone returns a copy whose columns can be remapped independently. A Place is valid in both.
+// Clone returns a copy whose columns can be remapped independently. A RowPosition is valid in both.
 func (t *Table) Clone() *Table {
 	clone := *t
 	clone.kind.Overrides = maps.Clone(t.kind.Overrides)

@@ -95,7 +95,7 @@ func TestReadWorkbook(t *testing.T) {
 	}
 }
 
-// The same table says the same, however it was saved.
+// A table parses the same in every format that it can be saved in.
 func TestReadAcceptsFormatVariants(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		cell := rapid.StringOfN(rapid.RuneFrom([]rune("aé ß,;|\"ü1")), 1, 8, -1) // no two of them are one letter of UTF-8
@@ -168,8 +168,8 @@ func FuzzRead(f *testing.F) {
 	})
 }
 
-// TestDecodeDoesNotModifyInput: whoever reads a file may still need its bytes. Line ends of every
-// system are newlines in the text.
+// TestDecodeDoesNotModifyInput: the caller may still need the file's bytes. All kinds of line ending
+// become newlines in the text.
 func TestDecodeDoesNotModifyInput(t *testing.T) {
 	for file, want := range map[string]string{"\r\n\ra\r\n\nb\r\rc": "\n\na\n\nb\n\nc", "a\nb": "a\nb", "\r": "\n", "": ""} {
 		data := []byte(file)

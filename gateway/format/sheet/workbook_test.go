@@ -21,7 +21,7 @@ import (
 	"refdesk/cluster/lib/testenv"
 )
 
-// TestMain is the program that reads workbooks, too.
+// TestMain also serves as the sandboxed process that reads workbooks.
 func TestMain(m *testing.M) {
 	if len(os.Args) > 1 && os.Args[1] == Subcommand {
 		os.Exit(sandbox.Serve(os.Args, Serve))
@@ -89,8 +89,8 @@ func repeat(text string, n int) func(io.Writer) {
 	}
 }
 
-// A small workbook can say that it holds any amount of text, cells, rows or parts. It is refused in
-// a sentence, and this process takes no more memory than for the longest table that there may be.
+// A small workbook can declare any amount of text, cells, rows or parts. It is refused with a readable
+// error, and this process needs no more memory than for the largest allowed table.
 func TestWorkbookZipBomb(t *testing.T) {
 	testenv.SkipIfShort(t)
 	enableSandbox(t)
@@ -140,7 +140,7 @@ func TestWorkbookZipBomb(t *testing.T) {
 	}
 }
 
-// A workbook is read apart as it is here, up to the longest text that there may be.
+// A workbook reads the same in the sandbox as in this process, up to the largest allowed text.
 func TestWorkbookInSandbox(t *testing.T) {
 	file := rawWorkbook(t, func(w io.Writer) {
 		fmt.Fprint(w, `<row><c t="inlineStr"><is><t>Name</t></is></c><c t="inlineStr"><is><t>Note</t></is></c></row><row r="4"><c t="s"><v>0</v></c><c t="s"><v>1</v></c></row>`)
@@ -180,8 +180,8 @@ func styledWorkbook(t testing.TB, first string, fill func(b *excelize.File, styl
 	return file.Bytes()
 }
 
-// A cell says what it holds, however it looks. Dates, and numbers that are filled up with zeros,
-// say what people see.
+// A cell yields its value regardless of its format, except that dates and zero-padded numbers yield their
+// displayed text.
 func TestValuesOfCells(t *testing.T) {
 	custom := func(code string) excelize.Style { return excelize.Style{CustomNumFmt: &code} }
 	yellow := excelize.Style{Fill: excelize.Fill{Type: "pattern", Pattern: 1, Color: []string{"FFFF00"}}}
@@ -220,7 +220,7 @@ func TestValuesOfCells(t *testing.T) {
 	}
 }
 
-// The sheet with the headings is read, and people hear of it, in this process and apart.
+// The sheet with the headings is chosen and reported, both in this process and in the sandbox.
 func TestSheetWithTheHeadings(t *testing.T) {
 	file := func(sheets ...string) []byte { // "name: row; row", cells separated by commas
 		name := func(s string) string { name, _, _ := strings.Cut(s, ": "); return name }
@@ -275,7 +275,7 @@ func TestSheetWithTheHeadings(t *testing.T) {
 	}
 }
 
-// An earlier release sends the workbook alone, and takes what comes for the table.
+// An earlier release sends only the workbook, and treats the whole output as the table.
 func TestServeForAnEarlierRelease(t *testing.T) {
 	file := rawWorkbook(t, func(w io.Writer) {
 		fmt.Fprint(w, `<row><c t="inlineStr"><is><t>Name</t></is></c></row><row><c t="inlineStr"><is><t>Zoë</t></is></c></row>`)

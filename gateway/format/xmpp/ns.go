@@ -2,7 +2,7 @@
 
 // Package xmpp holds what the XMPP packages share: JIDs, namespaces, stanza builders, adapters for
 // mellium's types, and the table of XEPs from which service discovery and the documentation are
-// generated. It does no I/O. DESIGN.md gives an overview.
+// generated. It does no I/O. gateway/xmpp/DESIGN.md gives an overview.
 package xmpp
 
 // Namespaces of RFC 6120 and RFC 6121.

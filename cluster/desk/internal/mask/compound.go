@@ -69,7 +69,8 @@ func compoundNumber(text string, card span) span {
 	return span{card.from - len(before), card.to + len(after)}
 }
 
-// findNameAndCard returns the matches to remove, and the doubtful ones with any longer name or number around them.
+// findNameAndCard returns the matches to remove, and the doubtful ones with any longer name or number
+// around them.
 func (p Person) findNameAndCard(text string) (whole, longer []span) {
 	add := func(match, extended span, doubtful bool) {
 		if p.WholeName && (doubtful || extended != match) {

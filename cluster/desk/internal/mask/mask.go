@@ -22,7 +22,7 @@ var maskPattern = regexp.MustCompile(`\[(?:card number|masked|redacted|erased)\]
 // hideMasks hides the replacements in a text, so that they aren't taken for names.
 func hideMasks(text string) string { return hideSpans(text, findSpans(maskPattern, text)) }
 
-// personalPattern matches e-mail addresses and possible telephone or card numbers: digits with the usual
+// personalPattern matches email addresses and possible telephone or card numbers: digits with the usual
 // separators.
 var personalPattern = regexp.MustCompile(`[^\s@<>"(),;:]+@[^\s@<>"(),;:]+\.[^\s@<>"(),;:]+|\+?\p{Nd}(?:[ ().\-/]{0,2}\p{Nd}){6,}`)
 

@@ -57,7 +57,7 @@ func TestEarlierLevelsHaveNoNearForms(t *testing.T) {
 	}, Redacted, "«Mark\n\nLong» «730-419» Mark_Long")
 }
 
-func TestFilterSkipsAUsernameConflictsAddress(t *testing.T) {
+func TestFilterSkipsAddressOfPersonWithSameName(t *testing.T) {
 	if (Person{Name: "Mark Long", WholeName: true}).Filter()([]byte("mark.long@x.test mark_long@x.test")) {
 		t.Error("the filter matches")
 	}

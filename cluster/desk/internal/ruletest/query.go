@@ -162,7 +162,7 @@ type probe struct {
 	actor desk.Actor
 }
 
-// Reply returns the reply to the last command.
+// Reply returns the result of the last command.
 func (p probe) Reply() desk.Result { return p.w.reply }
 
 // Events returns the events of the last step that have a kind, or all of them.
