@@ -55,7 +55,7 @@ func claimChat(cc *commandContext, inv invocation) Response {
 	}
 
 	response = response.withText("Chat %d is yours%s.%s", inv.chat, already, cc.chatAddressHint(response.Reply))
-	return cc.withCard(response, inv.chat)
+	return cc.withProfile(response, inv.chat)
 }
 
 // IsClaim reports whether body, sent to the bot, is a bare number or a claim. Unlike most commands,

@@ -40,7 +40,7 @@ func closeChat(cc *commandContext, inv invocation, target *taggable) Response {
 		Tags:        found.tags,
 		SeenMessage: cc.in.ackedSeq(inv.chat),
 		Force:       inv.force,
-		Fields:      closingValues(before, d, inv.fields),
+		Fields:      customFieldChanges(before, d, inv.fields),
 		Typing:      cc.in.typing(inv.chat),
 	}, "Not closed")
 
@@ -105,7 +105,7 @@ func (cc *commandContext) askForTag(inv invocation, target *taggable, a Response
 
 const (
 	varForce = "force"
-	varField = "field." // prefix, followed by the closing field's name
+	varField = "field." // prefix, followed by the custom field's name
 )
 
 func closeFields(s *formView) []Field {
@@ -121,7 +121,7 @@ func closeFields(s *formView) []Field {
 
 	out = append(out, s.tagField(needsTag))
 	if len(s.formChats) == 1 {
-		out = append(out, s.closingFields(s.formChats[0])...)
+		out = append(out, s.customFormFields(s.formChats[0])...)
 		if isUndecided(s.formChats[0], s.me) {
 			return out
 		}
@@ -135,8 +135,8 @@ func closeFields(s *formView) []Field {
 	})
 }
 
-// closingFields returns the form fields that the chat's department collects when a chat is closed.
-func (s *snapshot) closingFields(chat *desk.Chat) (out []Field) {
+// customFormFields returns the form fields that the chat's department collects when a chat is closed.
+func (s *snapshot) customFormFields(chat *desk.Chat) (out []Field) {
 	d := s.depts[chat.Department]
 	if d == nil {
 		return nil
@@ -148,10 +148,10 @@ func (s *snapshot) closingFields(chat *desk.Chat) (out []Field) {
 	return out
 }
 
-// closingValues returns the changes to a chat's fields under the current names of their options. It
+// customFieldChanges returns the changes to a chat's fields under the current names of their options. It
 // omits the values that the chat has already, which a client that drops hidden fields also submits.
 // chat and d may be nil.
-func closingValues(chat *desk.Chat, d *desk.Department, submitted []desk.FieldValue) (changes []desk.FieldValue) {
+func customFieldChanges(chat *desk.Chat, d *desk.Department, submitted []desk.FieldValue) (changes []desk.FieldValue) {
 	if chat == nil || d == nil {
 		return submitted
 	}

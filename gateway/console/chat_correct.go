@@ -20,7 +20,7 @@ const (
 // originalMessage is the target of a correction (XEP-0308) or retraction (XEP-0424).
 type originalMessage struct {
 	id         string            // ID of the first version of the message
-	line       *desk.ChatMessage // the chat line it became; nil if it wasn't posted in this chat
+	line       *desk.ChatMessage // the chat message it became; nil if it wasn't posted in this chat
 	held       bool              // its text is currently held
 	holdReason string            // why it is held
 	typedHere  bool              // it is known to have been typed in this chat
@@ -43,7 +43,7 @@ func (cc *commandContext) findOriginal(ids []string) (o originalMessage) {
 	chat := cc.in.Conversation.Chat
 	ids, o.typedHere = cc.originalIDs(ids)
 	matchesID := func(id string) bool { return id != "" && slices.Contains(ids, id) }
-	for _, m := range cc.chatLines() {
+	for _, m := range cc.chatMessages() {
 		if m.From == desk.FromStaff && matchesID(m.ID) && (m.By == cc.me() || o.line == nil) {
 			o.id = m.ID
 			o.line = m
@@ -70,7 +70,7 @@ func (cc *commandContext) isOwnMessage(m *desk.ChatMessage) bool { return m != n
 func (cc *commandContext) recordReplacement(o originalMessage) (refused *desk.Error) {
 	_, refused = cc.propose(&desk.RecordCorrection{
 		Chat: cc.in.Conversation.number(),
-		ID:   cc.lineID(),
+		ID:   cc.stanzaID(),
 		Of:   o.id,
 	}, cc.deriveKey("replace", ""))
 	return refused
@@ -191,7 +191,7 @@ func (cc *commandContext) rejectNoteOrFileCorrection(m *desk.ChatMessage) Respon
 		withSteps(cc.redactStep("Remove the file", m))
 }
 
-// rejectUnknownMessage answers an edit of a message that is none of the sender's lines. It may be a
+// rejectUnknownMessage answers an edit that matches none of the sender's chat messages. It may be a
 // command that has saved a note here or elsewhere.
 func (cc *commandContext) rejectUnknownMessage(marker string) Response {
 	const why = "that is not one of your messages in this chat. Anything that it did or saved, such as a note, stays."
@@ -211,7 +211,8 @@ func (cc *commandContext) emailedWarning(m *desk.ChatMessage) string {
 	return ""
 }
 
-// redactStep returns the step that removes l if it is the sender's last line, or else lists the lines.
+// redactStep returns the step that removes l if it is the sender's last message, or else lists the
+// messages.
 func (cc *commandContext) redactStep(label string, m *desk.ChatMessage) NextStep {
 	step := cc.step(label, "redact", m.Chat)
 	if _, recent := cc.recentMessages(m.Chat, 200); findLastMessages(recent, cc.me()).isOwn(m) {
@@ -262,8 +263,8 @@ func (cc *commandContext) retractMessage(m *desk.ChatMessage) Response {
 	return a.withText("%s", removed).withWarning(a.Text)
 }
 
-// captionOf returns the line with the text of a file's message, or nil. desk.PostFile adds it just
-// before the file, without an ID.
+// captionOf returns the chat message with the text that accompanied a file, or nil. desk.PostFile adds
+// it just before the file, without an ID.
 func (cc *commandContext) captionOf(file *desk.ChatMessage) *desk.ChatMessage {
 	if file.Kind != desk.FileMessage {
 		return nil
@@ -276,7 +277,7 @@ func (cc *commandContext) captionOf(file *desk.ChatMessage) *desk.ChatMessage {
 	return m
 }
 
-// changeMessage proposes a command that edits a chat line. failure is as for do.
+// changeMessage proposes a command that edits a chat message. failure is as for do.
 func (cc *commandContext) changeMessage(x desk.Command, failure string) Response {
 	chat := cc.in.Conversation.Chat
 	return cc.warnIfEmailed(chat, func() Response {

@@ -10,11 +10,11 @@ import (
 	"refdesk/gateway/ops/triage"
 )
 
-// textLine returns the command that sends text to a chat's patron.
-func (cc *commandContext) textLine(chat uint64, text string) *desk.PostChatMessage {
+// textMessage returns the command that sends text to a chat's patron.
+func (cc *commandContext) textMessage(chat uint64, text string) *desk.PostChatMessage {
 	return &desk.PostChatMessage{
 		Chat:    chat,
-		ID:      cc.lineID(),
+		ID:      cc.stanzaID(),
 		Kind:    desk.TextMessage,
 		Text:    text,
 		Resend:  cc.in.Resend,

@@ -59,7 +59,7 @@ func (cc *commandContext) checkOutgoing(text string) (obj *objection, posted boo
 func (cc *commandContext) sendToPatron(text string) Response {
 	chat := cc.in.Conversation.Chat
 	obj, posted := cc.checkOutgoing(text)
-	text = cc.withQuotation(text, cc.lineID())
+	text = cc.withQuotation(text, cc.stanzaID())
 
 	switch {
 	case posted:
@@ -81,7 +81,7 @@ func (cc *commandContext) sendToPatron(text string) Response {
 	}
 }
 
-// post proposes a chat line. If the desk refuses it, the text is held. The hold has no idempotency
+// post proposes a chat message. If the desk refuses it, the text is held. The hold has no idempotency
 // key, because the refused command has consumed the stanza's key.
 func (cc *commandContext) post(text string) Response {
 	chat := cc.in.Conversation.Chat
@@ -100,11 +100,11 @@ func (cc *commandContext) post(text string) Response {
 }
 
 func (cc *commandContext) holdCommand(text, why string) *desk.HoldText {
-	return &desk.HoldText{Chat: cc.in.Conversation.Chat, ID: cc.lineID(), Text: text, Why: why}
+	return &desk.HoldText{Chat: cc.in.Conversation.Chat, ID: cc.stanzaID(), Text: text, Why: why}
 }
 
-// lineID returns the stanza ID, truncated for storage in a chat line.
-func (cc *commandContext) lineID() string { return desk.CutBytes(cc.in.ID, 256) }
+// stanzaID returns the stanza ID, truncated for storage in a chat message.
+func (cc *commandContext) stanzaID() string { return desk.CutBytes(cc.in.ID, 256) }
 
 // withUnsent adds the unsent text to an answer and, if it is held, a step that sends it anyway.
 func (cc *commandContext) withUnsent(a Response, text, label string) Response {
@@ -146,7 +146,7 @@ func (cc *commandContext) hold(text, why, sentence string) Response {
 // chat, or "" if it is safe. posted reports that the message is already in the chat.
 func (cc *commandContext) checkDelayed(number uint64, text string) (why string, posted bool) {
 	kind := desk.TextMessage
-	storedText := cc.withQuotation(text, cc.lineID())
+	storedText := cc.withQuotation(text, cc.stanzaID())
 	if a := cc.findAttachment(text); a != nil {
 		kind = desk.FileMessage
 		storedText = a.name

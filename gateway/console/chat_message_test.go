@@ -51,7 +51,7 @@ func TestOverlongMessageIsHeld(t *testing.T) {
 		t.Errorf("answer %+v", a)
 	}
 	if got := s.staffTexts(1); len(got) != 1 {
-		t.Errorf("the patron got %d lines", len(got))
+		t.Errorf("the patron got %d messages", len(got))
 	}
 }
 

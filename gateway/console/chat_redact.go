@@ -16,8 +16,8 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// lastMessages holds the candidates for "!redact last": the chat's newest line, and the sender's
-// newest line that is not fully redacted. Either may be nil.
+// lastMessages holds the candidates for "!redact last": the chat's newest message, and the sender's
+// newest message that is not fully redacted. Either may be nil.
 type lastMessages struct{ newest, own *desk.ChatMessage }
 
 func findLastMessages(messages []*desk.ChatMessage, me string) (last lastMessages) {
@@ -55,9 +55,9 @@ func timeAndPosition(at desk.Time, zone *time.Location, newer int) string {
 	return " (" + at.Std().In(zone).Format("15:04") + ", " + position + ")"
 }
 
-// lineLocator returns a function that describes one of a chat's recent lines in a bot message, where its
-// text would outlast the redaction.
-func (cc *commandContext) lineLocator(recent []*desk.ChatMessage) func(*desk.ChatMessage) string {
+// messageLocator returns a function that describes one of a chat's recent messages in a bot message,
+// where its text would outlast the redaction.
+func (cc *commandContext) messageLocator(recent []*desk.ChatMessage) func(*desk.ChatMessage) string {
 	zone := cmp.Or(get(cc, func(r desk.Reader) *time.Location { return rota.StaffZone(r, cc.me()) }), time.UTC)
 	return func(m *desk.ChatMessage) string {
 		newer := 0
@@ -75,9 +75,9 @@ func (cc *commandContext) lineLocator(recent []*desk.ChatMessage) func(*desk.Cha
 	}
 }
 
-// messageChoices describes the recent lines that can be removed, newest first, without their text.
+// messageChoices describes the recent messages that can be removed, newest first, without their text.
 func (cc *commandContext) messageChoices(chat *desk.Chat, recent []*desk.ChatMessage) []Option {
-	describe := cc.lineLocator(recent)
+	describe := cc.messageLocator(recent)
 	return get(cc, func(r desk.Reader) []Option { return removableMessages(r, chat, recent, cc.now, describe) })
 }
 
@@ -91,7 +91,7 @@ func removedText(options []Option, value string) string {
 	return ""
 }
 
-// messageExcerpt describes a line in a form.
+// messageExcerpt describes a message in a form.
 func messageExcerpt(m *desk.ChatMessage) string {
 	if text := desk.RemovePersonalData(m.Text); text != "" { // don't echo the personal data being redacted
 		return ": " + quoted(text, 60)
@@ -121,8 +121,8 @@ func (last lastMessages) choices(
 	return out
 }
 
-// redactChat permanently removes a word or a line from a chat. "last" needs no confirmation only if
-// the newest line is the sender's own, because the patron may have just written another.
+// redactChat permanently removes a word or a message from a chat. "last" needs no confirmation only if
+// the newest message is the sender's own, because the patron may have just written another.
 func redactChat(cc *commandContext, inv invocation) Response {
 	if a, asked := cc.askAboutListNumber(inv); asked {
 		return a
@@ -155,7 +155,7 @@ func redactChat(cc *commandContext, inv invocation) Response {
 	})
 }
 
-// warnIfEmailed calls change, and adds a warning to its answer if it altered a line that had
+// warnIfEmailed calls change, and adds a warning to its answer if it altered a message that had
 // already been emailed.
 func (cc *commandContext) warnIfEmailed(chat uint64, change func() Response) Response {
 	to := find(cc, func(r desk.Reader) (map[uint64][]string, error) { return r.MailedTo(chat) })
@@ -183,7 +183,7 @@ func alreadyEmailedText(to []string) string {
 	return "This was already sent to " + formatRecipients(to) + " by email and can't be recalled."
 }
 
-// redactLast redacts the sender's last line, or asks which line is meant if there is a newer one.
+// redactLast redacts the sender's last message, or asks which message is meant if there is a newer one.
 func (cc *commandContext) redactLast(inv invocation) Response {
 	chat, recent := cc.recentMessages(inv.chat, 200)
 	if chat == nil {
@@ -192,7 +192,7 @@ func (cc *commandContext) redactLast(inv invocation) Response {
 
 	last := findLastMessages(recent, cc.me())
 	l := &numberedList{kind: lineList, target: inv.chat}
-	for _, o := range last.choices(chat, cc.publicName, cc.now, cc.lineLocator(recent)) {
+	for _, o := range last.choices(chat, cc.publicName, cc.now, cc.messageLocator(recent)) {
 		l.entries = append(l.entries, listEntry{label: o.Label, command: inv.cmd.name, value: o.Value})
 	}
 
@@ -237,7 +237,7 @@ func (cc *commandContext) redactMessage(inv invocation, line uint64, which strin
 	})
 }
 
-// warnIfProposalDeleted adds a warning to a if removing a line also deleted an FAQ proposal.
+// warnIfProposalDeleted adds a warning to a if removing a message also deleted an FAQ proposal.
 func (cc *commandContext) warnIfProposalDeleted(a Response, result desk.Result) Response {
 	if result.Value != desk.ResultProposalDeleted {
 		return a
@@ -255,7 +255,7 @@ func (cc *commandContext) warnIfProposalDeleted(a Response, result desk.Result) 
 	return a
 }
 
-// removableMessages returns an option for each of the lines that can be removed, newest first.
+// removableMessages returns an option for each of the messages that can be removed, newest first.
 func removableMessages(r desk.Reader, chat *desk.Chat, messages []*desk.ChatMessage, now desk.Time, describe func(*desk.ChatMessage) string) (out []Option) {
 	for _, m := range slices.Backward(messages) {
 		whose := "From " + speaker(chat, m, PublicNames(r))
@@ -289,7 +289,7 @@ func (cc *commandContext) askWhichMessage(inv invocation) Response {
 		withSteps(cc.formStep("Redact a word", "redact", inv.chat, "WORD"))
 }
 
-const varLine = "line"
+const varMessage = "line"
 
 func redactFields(s *formView) []Field {
 	word := textField(`Word to redact, or "last" for your last message`, true)
@@ -310,12 +310,12 @@ func redactFields(s *formView) []Field {
 
 	word.Label = "Or a word, wherever it appears in the chat"
 	word.Required = false
-	return []Field{{Var: varLine, Label: "Message to redact", Type: ListSingle, Options: lines}, word}
+	return []Field{{Var: varMessage, Label: "Message to redact", Type: ListSingle, Options: lines}, word}
 }
 
 func readRedact(inv *invocation, v formValues) string {
 	inv.args = v.text(varText)
 	inv.confirmed = redaction.ReadChoice(url.Values(v))
-	inv.items = slices.DeleteFunc(v.chosen(varLine), func(line string) bool { return line == "" })
+	inv.items = slices.DeleteFunc(v.chosen(varMessage), func(line string) bool { return line == "" })
 	return ""
 }

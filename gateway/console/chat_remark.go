@@ -51,7 +51,7 @@ func (cc *commandContext) colleaguesIn(chat *desk.Chat, d *desk.Department, me *
 }
 
 // mayBePatronsName reports whether a name is short for that of a chat's patron, they have given it, or the
-// sender has already addressed them by it. It may read all of the chat's lines.
+// sender has already addressed them by it. It may read all of the chat's messages.
 func (cc *commandContext) mayBePatronsName(chat *desk.Chat, name string) bool {
 	given := append([]string{chat.Name}, chat.OtherNames...)
 	if matchesAllWords(name, given, strings.HasPrefix) {
@@ -63,7 +63,7 @@ func (cc *commandContext) mayBePatronsName(chat *desk.Chat, name string) bool {
 		given = append(given, f.Value)
 	}
 
-	for _, m := range cc.chatLines() {
+	for _, m := range cc.chatMessages() {
 		switch {
 		case m.Kind != desk.TextMessage:
 		case m.From == desk.FromPatron:

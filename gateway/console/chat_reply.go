@@ -59,7 +59,7 @@ func (cc *commandContext) parseInput() parsedInput {
 // replyHoldReason returns a key of replyReasons, or "" if the reply may go to the patron.
 func (cc *commandContext) replyHoldReason() string {
 	target := cc.in.ReplyTo
-	messages := cc.chatLines()
+	messages := cc.chatMessages()
 	if i := slices.IndexFunc(messages, func(m *desk.ChatMessage) bool { return target.matches(m, cc.me()) }); i >= 0 {
 		if messages[i].Kind == desk.NoteMessage {
 			return holdNoteReply
@@ -67,7 +67,7 @@ func (cc *commandContext) replyHoldReason() string {
 		return ""
 	}
 
-	// A message that is not a line, such as the introduction, may repeat any earlier note.
+	// A stanza that is not a chat message, such as the introduction, may repeat any earlier note.
 	followsNote := slices.ContainsFunc(messages, func(m *desk.ChatMessage) bool {
 		return m.Kind == desk.NoteMessage && m.Seq < target.Seq
 	})
@@ -109,8 +109,8 @@ func (cc *commandContext) isFromEarlierChat(target ReplyTarget) bool {
 	return false
 }
 
-// chatLines returns the lines of the chat in which the input was typed, if any.
-func (cc *commandContext) chatLines() []*desk.ChatMessage {
+// chatMessages returns the messages of the chat in which the input was typed, if any.
+func (cc *commandContext) chatMessages() []*desk.ChatMessage {
 	return find(cc, func(r desk.Reader) ([]*desk.ChatMessage, error) { return r.ChatMessages(cc.in.Conversation.Chat, 0, 0) })
 }
 
@@ -135,8 +135,8 @@ func (cc *commandContext) isTicketNote(seq uint64) bool {
 }
 
 // withQuotation prefixes a reply to one of the patron's older messages with a short quotation, so
-// that it isn't read as the answer to their latest one. The quotation comes from the stored line,
-// never from the client. id is the reply's own ID: if the reply is already in the chat, later lines
+// that it isn't read as the answer to their latest one. The quotation comes from the stored message,
+// never from the client. id is the reply's own ID: if the reply is already in the chat, later messages
 // are ignored, which keeps the result stable for retransmissions and corrections.
 func (cc *commandContext) withQuotation(text, id string) string {
 	if !cc.in.Reply || strings.HasPrefix(text, ">") || strings.HasPrefix(text, "/me ") || cc.findAttachment(text) != nil {
@@ -144,11 +144,11 @@ func (cc *commandContext) withQuotation(text, id string) string {
 	}
 
 	var target, latest *desk.ChatMessage
-	for _, m := range cc.chatLines() {
+	for _, m := range cc.chatMessages() {
 		if id != "" && m.ID == id && m.By == cc.me() {
 			break
 		}
-		if m.Seq <= cc.in.ReplyTo.Seq { // for the introduction, this ends at the last line that it shows
+		if m.Seq <= cc.in.ReplyTo.Seq { // for the introduction, this ends at the last message that it shows
 			target = m
 		}
 		if m.From == desk.FromPatron {

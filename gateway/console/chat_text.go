@@ -97,7 +97,8 @@ func introHeading(chat *desk.Chat, dept *desk.Department, deptLabel string, now 
 	return out
 }
 
-// introTranscript formats the newest lines, and counts the others. name returns an account's public name.
+// introTranscript formats the newest messages, and counts the others. name returns an account's public
+// name.
 func introTranscript(chat *desk.Chat, messages []*desk.ChatMessage, name func(account string) string) []string {
 	transcript, omitted := recentTranscript(chat, messages, name)
 	if omitted > 0 {
@@ -118,7 +119,7 @@ func addressWithStatus(address string, verified bool) string {
 	return inline(address, 254) + " (not verified)"
 }
 
-// recentTranscript formats the newest lines that fit in introBytes, oldest first, and returns how
+// recentTranscript formats the newest messages that fit in introBytes, oldest first, and returns how
 // many it omitted.
 func recentTranscript(
 	chat *desk.Chat, messages []*desk.ChatMessage, name func(account string) string,
@@ -151,7 +152,7 @@ func tailThatFits(n int, text func(i int) string) (fit []string, omitted int) {
 // indented indents every line but the first, so that none can pass for another speaker's message.
 func indented(s string) string { return strings.Join(splitLines(s), "\n    ") }
 
-// speaker returns the display name of a line's author.
+// speaker returns the display name of a message's author.
 func speaker(chat *desk.Chat, m *desk.ChatMessage, name func(account string) string) string {
 	switch {
 	case m.Kind == desk.NoteMessage:

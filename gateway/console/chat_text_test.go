@@ -133,7 +133,7 @@ Note (Ben): upset
 
 	one := []*desk.ChatMessage{{From: desk.FromPatron, Kind: desk.TextMessage, Text: strings.Repeat("y", 16000)}}
 	if got := intro(one, 61000); !strings.Contains(got, one[0].Text) {
-		t.Error("an only long line is left out")
+		t.Error("a single long message is omitted")
 	}
 }
 

@@ -160,7 +160,7 @@ type invocation struct {
 	ticket      uint64            // target ticket, or 0; never set together with chat
 	args        string            // arguments as typed, without the target's number
 	items       []string          // values chosen in a form or list; if nil, args is parsed instead
-	fields      []desk.FieldValue // closing fields that were filled in
+	fields      []desk.FieldValue // custom fields that were filled in
 	force       bool              // override warnings
 	fromForm    bool
 	bareNumber  bool   // only a number was typed

@@ -13,9 +13,9 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestEveryCommandIsUsable proves that a row is all that a command needs: its words lead to it, help
-// explains it, and its form asks for what can be typed, too. The rows' runs are replaced by one
-// that notes what it is asked for.
+// TestEveryCommandIsUsable checks that a table row is all that a command needs: its names resolve to
+// it, help explains it, and its form has a field for each argument. Each run function is replaced by
+// one that records its input.
 func TestEveryCommandIsUsable(t *testing.T) {
 	w := newScriptRunner(t)
 	w.addFixtures()

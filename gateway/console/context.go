@@ -320,7 +320,7 @@ func (cc *commandContext) chat(number uint64) (chat *desk.Chat, d *desk.Departme
 	return chat, d
 }
 
-// recentMessages reads a chat and up to limit of its newest lines. The chat is nil if it is missing or
+// recentMessages reads a chat and up to limit of its newest messages. The chat is nil if it is missing or
 // hidden from the sender.
 func (cc *commandContext) recentMessages(number, limit uint64) (*desk.Chat, []*desk.ChatMessage) {
 	chat, _ := cc.chat(number)

@@ -207,12 +207,12 @@ func TestNothingTypedInATicketIsMailedWithoutSend(t *testing.T) {
 	}
 
 	if got := len(s.staffTexts(1)) + len(s.staffTexts(2)); got != before {
-		t.Errorf("%d lines reached a patron", got-before)
+		t.Errorf("%d messages reached a patron", got-before)
 	}
 
 	in := chatInput("sally", "!send", n+1)
 	in.Conversation = Conversation{Ticket: 3}
-	handle(t, c, in) // asks about the lines that were kept out
+	handle(t, c, in) // asks about the messages that were kept out
 
 	in.Key = desk.IdempotencyKey{}
 	if a := handle(t, c, in); s.countMails(3) != 1 {

@@ -4,7 +4,7 @@ package console
 
 import "testing"
 
-func TestUnmarkedStripsDeskPrefix(t *testing.T) {
+func TestStripDeskPrefix(t *testing.T) {
 	for _, c := range []struct{ text, want string }{
 		{"Hello?", "Hello?"},
 		{"", ""},

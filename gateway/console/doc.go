@@ -8,12 +8,12 @@
 // same messages.
 //
 //	c := console.New(store, now, console.Options{})
-//	answer, err := c.Handle(ctx, in)       // a message body; err only if the outcome is unknown
-//	infos := c.Commands(ctx, actor, place) // XEP-0050: the commands available here
-//	form, err := c.Form(ctx, actor, place, "close")
-//	answer, err = c.Submit(ctx, in, "close", values)
+//	resp, err := c.Handle(ctx, in)        // a message body; err only if the outcome is unknown
+//	infos := c.Commands(ctx, actor, conv) // XEP-0050: the commands available here
+//	form, err := c.Form(ctx, actor, conv, "close")
+//	resp, err = c.Submit(ctx, in, "close", values)
 //
-//	Ring, RosterName, RingClaimedText               // format the records passed in
+//	Ring, RosterName, RingClaimedText                 // format the records passed in
 //	Intro, FormatChatMessage, EventForXMPP, EntryText // also look up names through a desk.Reader
 //
 // # Commands
@@ -33,7 +33,7 @@
 //
 // guard.go has the rule for a line that starts with a command's name but lacks the "!".
 //
-// Each call proposes at most one command with the stanza's idempotency key. Holding a refused line
+// Each call proposes at most one command with the stanza's idempotency key. Holding a refused message
 // uses no key, and messages to several colleagues use derived keys.
 //
 // # Refusals and advice

@@ -40,7 +40,7 @@ func withRota(t *testing.T, s *deskStore) {
 	}
 
 	s.admin(&desk.SetRota{Department: "reference", Shifts: shifts})
-	// The clocks of Dublin are an hour ahead of UTC.
+	// Dublin time is an hour ahead of UTC.
 	calendar := desk.Calendar{Department: "reference", Open: []desk.Interval{{From: s.Now().Add(-day), To: s.Now().Add(56 * day)}}}
 	midnight := desktest.Start.Add(-11 * time.Hour)
 
@@ -168,8 +168,7 @@ func TestShiftsAreSwapped(t *testing.T) {
 	}
 }
 
-// Who belongs to no department can be on as often as they like: they are told why nothing rings,
-// and who can change it.
+// Staff without a department can go online, but are told why nothing rings and who can change that.
 func TestNoDepartmentWarning(t *testing.T) {
 	w := newScriptRunner(t)
 	otto := desk.Staff{Account: "otto", Name: "Otto Berg", PublicName: "Otto", Role: desk.RoleOperator}

@@ -10,9 +10,9 @@ import (
 	"refdesk/gateway/ops/danger"
 )
 
-// FormatChatMessage formats a chat line for the account me. Colleagues' lines, notes and system lines start
-// with DeskPrefix; any imitation of DeskPrefix is stripped from the patron's lines. Files are shown by name and
-// size.
+// FormatChatMessage formats a chat message for the account me. Colleagues' messages, notes and system
+// messages start with DeskPrefix; any imitation of DeskPrefix is stripped from the patron's messages.
+// Files are shown by name and size.
 func FormatChatMessage(r desk.Reader, me string, m *desk.ChatMessage) string {
 	text := ChatMessageText(r, m)
 	switch {
@@ -47,7 +47,7 @@ func MayHaveEventText(me string, e desk.Event) bool {
 
 // EventForXMPP renders an event for the account me in an XMPP client, with a line for each next
 // step. ok is false if there is nothing to show, as for the account's own actions and for events
-// rendered elsewhere (rings, chat lines, messages). See also FormatChatMessage.
+// rendered elsewhere (rings, chat messages, direct messages). See also FormatChatMessage.
 func EventForXMPP(r desk.Reader, me string, e desk.Event) (text string, ok bool) {
 	return eventLine(r, me, e, false)
 }

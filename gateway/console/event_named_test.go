@@ -12,8 +12,8 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// TestMayHaveEventTextHasNoFalseNegatives has anything happen on a desk: where MayHaveEventText says that somebody need
-// not read an event, there is no sentence for them.
+// TestMayHaveEventTextHasNoFalseNegatives generates random events. Whenever MayHaveEventText is false
+// for an account, the event must have no text for it.
 func TestMayHaveEventTextHasNoFalseNegatives(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		s := desktest.NewCurrentStore()

@@ -125,8 +125,8 @@ func TestEventForXMPP(t *testing.T) {
 	}
 }
 
-// shiftEvents are the events of tickets, duty, promises and silence, and what is told of them.
-// Ticket 3 is sally's, 4 is nobody's; both are reference's.
+// shiftEvents are the events of tickets, duty, promises and silence, with their expected texts. Ticket
+// 3 is sally's and 4 is unassigned; both are in reference.
 var shiftEvents = []struct {
 	e    desk.Event
 	to   string

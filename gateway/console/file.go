@@ -28,7 +28,8 @@ type Files interface {
 // PageTTL is how many minutes an upload page is valid.
 const PageTTL = 10
 
-// ChatMessageText returns the text of a line, or the name and size of its file. A deleted file has no name.
+// ChatMessageText returns the text of a message, or the name and size of its file. A deleted file has
+// no name.
 func ChatMessageText(r desk.Reader, m *desk.ChatMessage) string {
 	if m.Kind != desk.FileMessage {
 		return m.Text
@@ -122,14 +123,14 @@ func (cc *commandContext) postCommand(chat uint64, text string) desk.Command {
 	if a := cc.findAttachment(text); a != nil {
 		return &desk.PostFile{
 			Chat:   chat,
-			ID:     cc.lineID(),
+			ID:     cc.stanzaID(),
 			File:   rand.Text(),
 			Upload: a.id,
 			Resend: cc.in.Resend,
 			Text:   a.caption,
 		}
 	}
-	return cc.textLine(chat, text)
+	return cc.textMessage(chat, text)
 }
 
 // hasMultipleFiles reports whether a text has several attachments, which one message can't send.

@@ -72,17 +72,17 @@ func (cc *commandContext) overview() Response {
 	s := cc.snapshot()
 	switch {
 	case s.place.Chat != 0:
-		return cc.answerf("What you type here goes to the patron.%s%s%s", commandsFollow, cc.usableSlots(s, chatBasics), more)
+		return cc.answerf("What you type here goes to the patron.%s%s%s", commandsFollow, cc.usableHelpLines(s, chatBasics), more)
 	case s.place.Ticket != 0:
 		a := cc.answerf("What you type here is a draft.%s%s\nTo attach a file, send it here.%s",
-			commandsFollow, cc.usableSlots(s, ticketBasics), more)
+			commandsFollow, cc.usableHelpLines(s, ticketBasics), more)
 		if s.ticket != nil && s.ticket.Parent != 0 {
 			a = a.withSteps(cc.formStep("Pass on their answer in a draft for the patron", "reply", s.ticket.Parent, "TEXT"))
 		}
 		return a.withLink("Add people or merge", cc.pageURL(ticketPath(s.place.Ticket)))
 	}
 
-	lines := cc.usableSlots(s, botBasics)
+	lines := cc.usableHelpLines(s, botBasics)
 	if lines == "" {
 		return cc.answerf("Your role can't answer chats. An admin can change it on the Staff page.")
 	}
@@ -90,8 +90,8 @@ func (cc *commandContext) overview() Response {
 		withLink("Settings", cc.pageURL("/devices"))
 }
 
-// usableSlots returns the lines whose commands the sender may use here, each after a line break.
-func (cc *commandContext) usableSlots(s *snapshot, lines []helpLine) string {
+// usableHelpLines returns the lines whose commands the sender may use here, each after a line break.
+func (cc *commandContext) usableHelpLines(s *snapshot, lines []helpLine) string {
 	inForward := s.ticket != nil && s.ticket.Parent != 0
 
 	var b strings.Builder

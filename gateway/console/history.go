@@ -12,17 +12,17 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// HistoryCommand is the name of the command that repeats the last lines of a chat. Its answer is
+// HistoryCommand is the name of the command that repeats the last messages of a chat. Its answer is
 // only for the device that asked.
 const HistoryCommand = "history"
 
-// historyLines is the maximum number of lines that !history shows.
-const historyLines = 20
+// maxHistoryMessages is the maximum number of messages that !history shows.
+const maxHistoryMessages = 20
 
 // HistoryOffer is the hint sent to a device that connects in the middle of a chat.
 const HistoryOffer = "This chat began before you came online on this device.\nSee earlier messages: !history"
 
-// showHistory repeats the last lines of a chat, with their age so that they aren't mistaken for
+// showHistory repeats the last messages of a chat, with their age so that they aren't mistaken for
 // new. Outside the chat's own window, it shows as much of the transcript as fits in a message.
 func showHistory(cc *commandContext, inv invocation) Response {
 	chat, _ := cc.chat(inv.chat)
@@ -35,7 +35,7 @@ func showHistory(cc *commandContext, inv invocation) Response {
 	heading := fmt.Sprintf("Transcript of chat %s:", chatTitle(chat, department))
 	if chat.Number == cc.in.Conversation.Chat {
 		heading = "Earlier messages:"
-		messages = messages[max(0, len(messages)-historyLines):]
+		messages = messages[max(0, len(messages)-maxHistoryMessages):]
 	}
 
 	if len(messages) > 0 && !isParticipant(chat, cc.me()) {
@@ -62,8 +62,8 @@ func (cc *commandContext) agePrefix(m *desk.ChatMessage) string {
 	return "(" + wording.Ago(cc.now, m.At) + ") "
 }
 
-// dropRepeatedAges removes the agePrefix from the text of each line that has the age last shown, or
-// follows that line within a minute. Notes keep theirs, by which ShowsNote recognises them.
+// dropRepeatedAges removes the agePrefix from the text of each message that has the age last shown, or
+// follows that message within a minute. Notes keep theirs, by which ShowsNote recognises them.
 func (cc *commandContext) dropRepeatedAges(texts []string, messages []*desk.ChatMessage) {
 	var shown *desk.ChatMessage
 	for i, m := range messages {

@@ -83,9 +83,9 @@ func (cc *commandContext) profileText(l *desk.Library) string {
 	return head + "\n" + markdown.Text(l.Profile, "")
 }
 
-// withCard extends the answer to claiming a partner library's chat with that library's name and a
+// withProfile extends the answer to claiming a partner library's chat with that library's name and a
 // step that shows its profile.
-func (cc *commandContext) withCard(a Response, chat uint64) Response {
+func (cc *commandContext) withProfile(a Response, chat uint64) Response {
 	l := find(cc, func(r desk.Reader) (*desk.Library, error) { return r.LibraryOfChat(chat) })
 	if l == nil || !get(cc, func(r desk.Reader) bool { return r.IsPartner(l.Departments[0]) }) {
 		return a

@@ -12,9 +12,9 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// A partner who has taken a chat of another library learns whose patron it is, and reads its card
-// there. The third library's people don't.
-func TestLibraryCard(t *testing.T) {
+// Partner staff who claim another library's chat see whose patron it is, and can read that library's
+// profile. Staff of a third library cannot.
+func TestLibraryProfile(t *testing.T) {
 	s := desktest.NewCurrentStore()
 	if err := s.Consortium(); err != nil {
 		t.Fatal(err)
@@ -69,7 +69,7 @@ func TestLibraryCard(t *testing.T) {
 	}
 
 	if got := says("sam", Conversation{Chat: 1}, "!card confirm"); got.Refused == nil {
-		t.Errorf("a partner confirms the card: %q", got.Text)
+		t.Errorf("a partner confirms the profile: %q", got.Text)
 	}
 	if got := says("eve", Conversation{}, "card 1").Text; strings.Contains(got, "20 cents") {
 		t.Errorf("a third library reads %q", got)
@@ -91,9 +91,9 @@ func TestLibraryCard(t *testing.T) {
 	}
 }
 
-// The desk of one library knows no cards: not in its help, and what begins with the word goes to
+// A single-library desk has no !card command: not in its help, and what begins with the word goes to
 // the patron as before.
-func TestNoCardOnSingleLibraryDesk(t *testing.T) {
+func TestNoProfileOnSingleLibraryDesk(t *testing.T) {
 	s := newDeskStore(t)
 	s.populate()
 	s.connect("sally")
@@ -103,7 +103,7 @@ func TestNoCardOnSingleLibraryDesk(t *testing.T) {
 	for _, body := range []string{"help all", "help card", "card 1"} {
 		a, err := c.Handle(context.Background(), Input{Actor: staff("sally"), Body: body})
 		if err != nil || strings.Contains(a.Text, "profile [") || strings.Contains(a.Text, "library's card") {
-			t.Errorf("%s: got %q, %v, want no mention of the card", body, a.Text, err)
+			t.Errorf("%s: got %q, %v, want no mention of the profile", body, a.Text, err)
 		}
 	}
 

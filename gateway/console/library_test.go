@@ -11,8 +11,8 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// An evening in chat programs: the partner answers with the patron's library's words, is told what
-// was wrong, and a ticket moves on purpose.
+// An evening shift in XMPP clients: the partner uses the saved replies of the patron's library, gets
+// feedback, and a ticket is moved explicitly.
 func TestCommandsAcrossLibraries(t *testing.T) {
 	s := desktest.NewCurrentStore()
 	if err := errors.Join(s.Consortium(), s.Connect("sam"), s.Connect("sue"), s.Connect("eve")); err != nil {

@@ -137,10 +137,10 @@ func TestFindLabelsItsResults(t *testing.T) {
 	sr := newScriptRunner(t)
 	sr.addFixtures()
 	note := desk.MatchingMessage{Text: desk.Excerpt{Text: "Zotero again"}, Role: desk.FoundInNote, By: "ben"}
-	sr.c.opts.Find = fakeFinder{[]desk.SearchHit{{Number: 1, Name: "Mia", Text: note.Text, Messages: []desk.MatchingMessage{note}}}}
+	sr.c.opts.Find = fakeSearcher{[]desk.SearchHit{{Number: 1, Name: "Mia", Text: note.Text, Messages: []desk.MatchingMessage{note}}}}
 	sr.assertTalk("sally: !find Ben Zotero", `Ben (note): "Zotero again"`, "!find staff:ben Zotero")
 
-	sr.c.opts.Find = fakeFinder{}
+	sr.c.opts.Find = fakeSearcher{}
 	sr.assertTalk("sally: !find fees", `No results for "fees". The closest FAQs:`)
 }
 

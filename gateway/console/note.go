@@ -72,7 +72,7 @@ func (cc *commandContext) saveNote(inv invocation, text, resend, failure string)
 		return cc.outcomeOrFail(inv, saved, err, failure), warning
 	}
 
-	response = cc.do(inv, &desk.PostChatMessage{Chat: inv.chat, ID: cc.lineID(), Kind: desk.NoteMessage, Text: text, Resend: resend}, failure)
+	response = cc.do(inv, &desk.PostChatMessage{Chat: inv.chat, ID: cc.stanzaID(), Kind: desk.NoteMessage, Text: text, Resend: resend}, failure)
 	cc.keepUpload(text)
 	if cc.err != nil {
 		return response, ""

@@ -33,7 +33,7 @@ const (
 	holdDelayed        = "late"    // came late, and the chat has changed
 	holdWrongPatron    = "name"    // it addresses the patron of another chat
 	holdTooLong        = "long"    // over desk.MaxText
-	holdRefused        = "refused" // the desk refused the line
+	holdRefused        = "refused" // the desk refused the message
 	holdSlotChanged    = "line"    // typed in a chat slot before the client saw its new chat
 	holdPlaceholder    = "gap"     // a saved reply with unfilled placeholders
 	holdQuotedNote     = "note"    // it quotes a note

@@ -175,9 +175,9 @@ func FuzzHandle(f *testing.F) {
 		case a.Posted != (len(got) == 1), len(got) > 1:
 			t.Errorf("%q: answer %+v, the patron got %q", body, a, got)
 		case a.Posted && startsWithBang(normalizeBody(body)):
-			t.Errorf("%q became the line %q", body, got)
+			t.Errorf("%q became the message %q", body, got)
 		case a.Posted && got[0] != normalizeBody(body) && !strings.HasSuffix(normalizeBody(body), got[0][1:]):
-			t.Errorf("%q became the line %q", body, got)
+			t.Errorf("%q became the message %q", body, got)
 		case !a.Posted && a.Text == "" && a.Command != "on" && a.Command != "off": // an event tells all of the sender's clients
 			t.Errorf("%q: the sender is told nothing", body)
 		}
@@ -210,7 +210,7 @@ func hasQueuedReply(t *testing.T, s *desktest.Store) (found bool) {
 	return found
 }
 
-// staffMessages returns the lines that staff sent to the patron in chat 1.
+// staffMessages returns the messages that staff sent to the patron in chat 1.
 func staffMessages(t *testing.T, s *desktest.Store) (out []string) {
 	err := s.View(context.Background(), patronActor("Mia"), func(r desk.Reader) error {
 		all, err := r.ChatMessages(1, 0, 0)

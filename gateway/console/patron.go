@@ -210,7 +210,7 @@ func (cc *commandContext) fieldNames(inv invocation) string {
 	return " The fields are " + wording.List(settableFields(inv.ticket != 0, d)) + "."
 }
 
-// setScale stores a READ (Reference Effort Assessment Data) score in the department's closing field
+// setScale stores a READ (Reference Effort Assessment Data) score in the department's custom field
 // named "read" or "scale".
 func setScale(cc *commandContext, inv invocation) Response {
 	inv.args = trimFullStop(inv.args)

@@ -179,6 +179,6 @@ func (cc *commandContext) publish(inv invocation, text string) Response {
 	if tooLong := tooLongReason(text); tooLong != "" {
 		return cc.refusef(notSent, "%s. Please split it.", tooLong).withSteps(cc.uploadSteps(inv.chat)...)
 	}
-	x := cc.textLine(inv.chat, text)
+	x := cc.textMessage(inv.chat, text)
 	return cc.do(inv, x, notSent).withText("%s", sentText(text))
 }

@@ -9,9 +9,9 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestRepliesInThePatronsLanguage takes the version for the patron's language, and lists each reply
-// once: what is used most comes first.
-func TestRepliesInThePatronsLanguage(t *testing.T) {
+// TestSavedRepliesUsePatronsLanguage checks that the version in the patron's language is used, and that
+// each saved reply is listed once, most used first.
+func TestSavedRepliesUsePatronsLanguage(t *testing.T) {
 	all := []*desk.SavedReply{
 		{Name: "bye", Text: "Goodbye!"},
 		{Name: "bye.pt-br", Text: "Tchau!"},
@@ -34,7 +34,7 @@ func TestRepliesInThePatronsLanguage(t *testing.T) {
 	}
 }
 
-func TestRepliesByTheirNames(t *testing.T) {
+func TestSavedRepliesAreFoundByName(t *testing.T) {
 	for _, c := range []struct {
 		name, words string
 		want        bool

@@ -177,7 +177,7 @@ func hitEntry(h desk.SearchHit, name func(account string) string, now desk.Time)
 		age = wording.Ago(now, h.At)
 	}
 
-	line := excerptLine(h)
+	line := excerptMessage(h)
 	if h.Ticket && h.Title.Text != "" && len(h.Title.Highlights) >= len(line.Text.Highlights) { // the subject matches as well
 		line = desk.MatchingMessage{Text: h.Title}
 	}
@@ -225,8 +225,8 @@ func passage(x desk.Excerpt) string {
 	return quotedStart(text, maxPassage)
 }
 
-// excerptLine returns the best non-empty snippet of a search result, or else its title.
-func excerptLine(h desk.SearchHit) desk.MatchingMessage {
+// excerptMessage returns the best non-empty snippet of a search result, or else its title.
+func excerptMessage(h desk.SearchHit) desk.MatchingMessage {
 	best := desk.MatchingMessage{Text: h.Text}
 	if i := slices.IndexFunc(h.Messages, func(l desk.MatchingMessage) bool { return l.Text.Text == h.Text.Text }); i >= 0 {
 		best = h.Messages[i] // which has the author

@@ -21,6 +21,6 @@ func TestFindSaysThatAnFAQAnswered(t *testing.T) {
 	chat := asPatron(&desk.OpenChat{ID: "q", Department: "reference", Question: "Tithes?"})
 	asPatron(&desk.LeaveChat{Chat: chat, Helped: true})
 
-	sr.c.opts.Find = fakeFinder{[]desk.SearchHit{{Number: chat, Name: "Mia", State: string(desk.Missed)}}}
+	sr.c.opts.Find = fakeSearcher{[]desk.SearchHit{{Number: chat, Name: "Mia", State: string(desk.Missed)}}}
 	sr.assertTalk("sally: !find tithes", "Mia, answered by FAQ")
 }

@@ -219,7 +219,7 @@ func (s *deskStore) read(actor desk.Actor, f func(desk.Reader) error) {
 	}
 }
 
-// staffTexts returns the lines that staff sent to a chat's patron.
+// staffTexts returns the messages that staff sent to a chat's patron.
 func (s *deskStore) staffTexts(chat uint64) []string {
 	s.t.Helper()
 	var out []string

@@ -293,7 +293,7 @@ func replyDuringWait(s *deskStore) {
 
 func offerToBen(s *deskStore) { s.mustDo(staff("sally"), &desk.TransferChat{Chat: 1, To: "ben"}) }
 
-// withFields gives the reference department closing fields for a course and the READ scale.
+// withFields gives the reference department custom fields for a course and the READ scale.
 func withFields(s *deskStore) {
 	s.admin(&desk.SetDepartment{Department: desk.Department{
 		ID:      "reference",

@@ -37,11 +37,11 @@ import (
 //	sally uploads form.pdf              then {sally/form.pdf} stands for its address
 //	mail 3 from ADDRESS: text           a patron's mail to ticket 3; "held mail" from somebody new; "mail of 3 goes|fails"
 //
-// A "desk full" has closing fields, a canned reply, FAQs and a search, too. A "desk level=N" is held at an
+// A "desk full" has custom fields, a saved reply, FAQs and a search, too. A "desk level=N" is held at an
 // earlier feature level.
 //
-// Below each stands who was told what: "reads" is the answer, "is told" an event, "gets" a line, "is rung" a ring.
-// go test -rewrite writes the files.
+// The output follows each line: "reads" is the response, "is told" an event, "gets" a chat message, "is
+// rung" a ring. go test -rewrite writes the files.
 func TestTalks(t *testing.T) {
 	datadriven.Walk(t, "testdata/talks", func(t *testing.T, path string) {
 		w := newScriptRunner(t)
@@ -107,10 +107,10 @@ func (sr *scriptRunner) options() Options {
 	}
 }
 
-// fakeFinder answers every search with one chat and one ticket.
-type fakeFinder struct{ hits []desk.SearchHit }
+// fakeSearcher answers every search with one chat and one ticket.
+type fakeSearcher struct{ hits []desk.SearchHit }
 
-func (f fakeFinder) Search(_ context.Context, _ desk.Actor, query string, _ desk.SearchOptions) (desk.SearchResults, error) {
+func (f fakeSearcher) Search(_ context.Context, _ desk.Actor, query string, _ desk.SearchOptions) (desk.SearchResults, error) {
 	switch {
 	case strings.Contains(query, "nothing"):
 		return desk.SearchResults{}, nil
@@ -127,7 +127,7 @@ func (f fakeFinder) Search(_ context.Context, _ desk.Actor, query string, _ desk
 	return desk.SearchResults{Hits: f.hits}, nil
 }
 
-func (fakeFinder) Progress() string { return "" }
+func (fakeSearcher) Progress() string { return "" }
 
 func faqHit(slug, question string) desk.FAQHit {
 	return desk.FAQHit{Slug: slug, Question: desk.Excerpt{Text: question}, Likely: true}
@@ -214,7 +214,7 @@ func (sr *scriptRunner) addFixtures() {
 
 	o := sr.options()
 	o.FAQLink = func(slug string) string { return "https://desk.example/faq/" + slug }
-	o.Find = fakeFinder{[]desk.SearchHit{
+	o.Find = fakeSearcher{[]desk.SearchHit{
 		{
 			Number: 1,
 			At:     sr.s.Now().Add(-time.Hour),
@@ -679,7 +679,7 @@ func (sr *scriptRunner) printEvents() {
 	for _, e := range sr.s.events(sr.seq) {
 		sr.seq = e.Seq
 		if e.Audience.Patron && e.Kind == desk.ChatMessagePosted {
-			sr.printPatronLine(e)
+			sr.printPatronMessage(e)
 		}
 
 		var told []string
@@ -749,8 +749,8 @@ func (sr *scriptRunner) printEventFor(account string, e desk.Event, named bool) 
 	}
 }
 
-// printPatronLine prints a staff message as the patron sees it.
-func (sr *scriptRunner) printPatronLine(e desk.Event) {
+// printPatronMessage prints a staff message as the patron sees it.
+func (sr *scriptRunner) printPatronMessage(e desk.Event) {
 	var name, token string
 	sr.s.read(desk.NodeActor("n0"), func(r desk.Reader) error {
 		chat, err := r.Chat(e.Chat)

@@ -317,7 +317,7 @@ func createTicket(cc *commandContext, inv invocation) Response {
 	if forColleague && !trainee {
 		response.Text += " " + cc.newAssigneeNotice(created, colleague)
 		if created.Assigned {
-			response = response.withWarning(cc.absenceNotice(colleague, created.Ticket))
+			response = response.withWarning(cc.outOfOfficeNotice(colleague, created.Ticket))
 		}
 	}
 	if inv.answer != "" && len(response.Next) == 0 {
@@ -371,8 +371,8 @@ func (cc *commandContext) newAssigneeNotice(created ticketops.Created, account s
 	return "It is assigned to " + name + "."
 }
 
-// absenceNotice is ticketops.Ops.OutOfOfficeNotice for the sender.
-func (cc *commandContext) absenceNotice(account string, ticket uint64) string {
+// outOfOfficeNotice is ticketops.Ops.OutOfOfficeNotice for the sender.
+func (cc *commandContext) outOfOfficeNotice(account string, ticket uint64) string {
 	return cc.ticketOps().OutOfOfficeNotice(cc.ctx, account, cc.now, ticket)
 }
 

@@ -113,7 +113,7 @@ func (cc *commandContext) assignTo(s *snapshot, inv invocation, m recipient, ste
 		response = response.withSteps(cc.transferStep(chat.Number, inv.args))
 	}
 	return response.withText("Ticket %d is now %s.", inv.ticket, whose).
-		withWarning(cc.absenceNotice(x.To, inv.ticket)).withWarning(result.Warning).withDraftLeft(left)
+		withWarning(cc.outOfOfficeNotice(x.To, inv.ticket)).withWarning(result.Warning).withDraftLeft(left)
 }
 
 // severalToAssign splits the arguments of an !assign at the bot into its numbers and the rest. It returns

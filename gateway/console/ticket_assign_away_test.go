@@ -10,7 +10,7 @@ import (
 	"refdesk/cluster/desk"
 )
 
-func TestAssignToAnAbsentColleague(t *testing.T) {
+func TestAssignToOutOfOfficeColleague(t *testing.T) {
 	for deputy, want := range map[string]string{"": "it is now unassigned.", "bella": "it is now with the deputy, Bella"} {
 		sr := runScript(t, "sally: status")
 		sr.s.mustDo(staff("ben"), &desk.SetOutOfOffice{OutOfOffice: desk.OutOfOffice{Until: sr.s.Now().Add(48 * time.Hour), Deputy: deputy}})

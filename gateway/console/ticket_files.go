@@ -15,11 +15,11 @@ import (
 // so that they are deleted with the ticket. step is as for Commit.
 func (cc *commandContext) appendToDraft(step string, ticket uint64, text string) (result desk.Result, attached bool, err error) {
 	if caption, files := cc.cutUploads(text); len(files) > 0 {
-		result, err = cc.ticketOps().AttachToDraft(cc.ctx, step, ticket, cc.lineID(), caption, files)
+		result, err = cc.ticketOps().AttachToDraft(cc.ctx, step, ticket, cc.stanzaID(), caption, files)
 		return result, true, err
 	}
 
-	line := ticketops.DraftLine{Ticket: ticket, Text: text, Resend: cc.in.Resend, ID: cc.lineID()}
+	line := ticketops.DraftLine{Ticket: ticket, Text: text, Resend: cc.in.Resend, ID: cc.stanzaID()}
 	result, err = cc.ticketOps().AddDraftLine(cc.ctx, step, line)
 	if err == nil {
 		cc.keepUpload(text)

@@ -197,7 +197,7 @@ func redactTicketFields(s *formView) []Field {
 
 	options := redactionOptions(withWarnings(s.r, redactionChoices(s.r, s.me, s.ticket.Number, s.now)))
 	return []Field{
-		{Var: varLine, Label: "Message or attachment to redact", Type: ListSingle, Options: options},
+		{Var: varMessage, Label: "Message or attachment to redact", Type: ListSingle, Options: options},
 		textField("Or a word, wherever it appears in the ticket", false),
 	}
 }

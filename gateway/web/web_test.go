@@ -242,7 +242,7 @@ func TestCORS(t *testing.T) {
 		t.Errorf("preflight from elsewhere: %d", resp.StatusCode)
 	}
 
-	// Scripts and pages are for whoever asks; only the API is guarded.
+	// Scripts and pages are public; only the API is restricted.
 	if resp := ask(t, f, "GET", "http://desk.example/widget.js", "", "Origin", "https://evil.example"); resp.StatusCode != 200 {
 		t.Errorf("widget.js: %d", resp.StatusCode)
 	}

@@ -2,9 +2,9 @@
 
 // Package dispatch delivers committed events to the connections on this node.
 //
-// Each node has one Dispatcher, which follows the desk's event stream and fans events out to the
-// locally connected accounts in their audience. Events carry no text. A subscriber reads what it
-// needs from the store as its own account, so permissions are checked on every read.
+// Each node has one Dispatcher, which subscribes to the desk's event stream and fans events out to the
+// locally connected accounts in their audience. Events carry no text. A subscriber reads what it needs
+// from the store as its own account, so permissions are checked on every read.
 package dispatch
 
 import (

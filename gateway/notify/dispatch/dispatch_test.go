@@ -112,7 +112,7 @@ func TestDispatchByAudience(t *testing.T) {
 		h.do(t, desk.StaffActor("ben", "x"), &desk.ClaimChat{Chat: 1})
 		h.do(t, patron, &desk.PostChatMessage{Chat: 1, ID: "2", Kind: desk.TextMessage, Text: "Thanks."})
 		if diff := cmp.Diff([]desk.EventKind{desk.ChatClaimed}, ana.take()); diff != "" {
-			t.Errorf("ana hears of the claim, not of ben's lines (-want +got):\n%s", diff)
+			t.Errorf("ana hears of the claim, not of ben's messages (-want +got):\n%s", diff)
 		}
 
 		h.do(t, desk.StaffActor("ben", "x"), &desk.SendDirectMessage{To: "dora", Body: "Coffee?"})
@@ -169,7 +169,7 @@ func TestSubscriptionFollowsDepartmentChange(t *testing.T) {
 	})
 }
 
-// A cursor that the desk no longer knows (a restore, a long absence) is no end: everyone reads
+// A cursor that the desk no longer knows (a restore, a long outage) is no end: everyone reads
 // anew, and it goes on.
 func TestMissedEventsAreReported(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {

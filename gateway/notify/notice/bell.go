@@ -95,7 +95,7 @@ func isColleagueReply(e desk.Event) bool {
 	return isColleagueEntry(e) && e.Value == string(desk.EntryPublic)
 }
 
-// isSystemEntry reports whether an event is a line in a thread that records an action by staff. The
+// isSystemEntry reports whether an event is an entry in a thread that records an action by staff. The
 // ticket that another is unmerged from gets no other event.
 func isSystemEntry(e desk.Event) bool {
 	return e.Kind == desk.EntryAdded && e.Staff != "" && e.Value == string(desk.EntrySystem)

@@ -257,8 +257,8 @@ func TestPushOmitsPatronText(t *testing.T) {
 	}
 }
 
-// A chat rings as soon as a node leads, before its sender follows the events. One that rang for the
-// leader before isn't sent again.
+// A chat rings as soon as a node becomes leader, before its sender has subscribed to events. A ring
+// from the previous leader's term is not sent again.
 func TestPushAtStartOfTerm(t *testing.T) {
 	p := newFixture(t, true)
 	service := newFakeService(t)

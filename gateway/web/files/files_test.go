@@ -171,7 +171,7 @@ func TestFileURLs(t *testing.T) {
 		}
 	}
 
-	// A person who follows the link of a deleted file reads why it isn't there.
+	// The link of a deleted file leads to an explanation.
 	s.do(desk.Actor{Kind: desk.AdminKind, ID: "test"}, &desk.RedactChatMessage{Chat: 1, MessageNumber: 2})
 	if r := s.get("GET", url); r.StatusCode != 410 || r.Header.Get("Content-Type") != "application/problem+json" {
 		t.Errorf("deleted: %d %s", r.StatusCode, r.Header.Get("Content-Type"))

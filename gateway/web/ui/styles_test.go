@@ -18,7 +18,7 @@ var (
 	cssAlone   = regexp.MustCompile(`^\.([a-z][a-z0-9-]*)$`)
 )
 
-// selectors returns the selectors of a style sheet: those that stand in no other rule, and all of them.
+// selectors returns a style sheet's top-level selectors, and all of its selectors.
 func selectors(css string) (outer, all []string) {
 	var open []bool // for each block that has begun, whether it is a rule's
 	head, brackets := "", 0

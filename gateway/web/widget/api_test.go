@@ -297,10 +297,10 @@ func TestFloods(t *testing.T) {
 	for i := range 21 {
 		a := h.call("POST", "/api/v1/chats/"+chat+"/messages", token, obj{"id": "m" + strconv.Itoa(i), "text": "x"})
 		if want := 201; i < 20 && a.status != want {
-			t.Fatalf("line %d: %d", i, a.status)
+			t.Fatalf("message %d: %d", i, a.status)
 		}
 		if i == 20 && (a.status != 429 || a.code() != web.CodeThrottled || a.header.Get("Retry-After") == "") {
-			t.Errorf("line 21: %d %s %v", a.status, a.body, a.header)
+			t.Errorf("message 21: %d %s %v", a.status, a.body, a.header)
 		}
 	}
 

@@ -9,7 +9,7 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// batchSize is how many lines or events are read at a time. It bounds the text in memory for each
+// batchSize is how many messages or events are read at a time. It bounds the text in memory for each
 // client, however long the chat is.
 const batchSize = 8
 
@@ -38,7 +38,7 @@ func readBatches[T any](
 	}
 }
 
-// readMessages converts and yields those of a chat's first n lines that its patron may see.
+// readMessages converts and yields those of a chat's first n messages that its patron may see.
 func readMessages[T any](
 	ctx context.Context, store desk.Store, p patron, n uint64, convert func(desk.Reader, *desk.ChatMessage) (T, error),
 ) iter.Seq2[T, error] {

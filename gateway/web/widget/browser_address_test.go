@@ -12,7 +12,7 @@ import (
 
 const (
 	noAddressShown = `!/mia@|okafor/.test(d.body.textContent + [...d.querySelectorAll("input")].map((e) => e.value))`
-	emptyLetter    = `!$("#letter").hidden && $("#letter-email").value === "" && ` + noAddressShown
+	emptyEmailForm = `!$("#letter").hidden && $("#letter-email").value === "" && ` + noAddressShown
 )
 
 func TestBrowserReplacedAddressIsNotPrefilled(t *testing.T) {
@@ -37,11 +37,11 @@ func TestBrowserReplacedAddressIsNotPrefilled(t *testing.T) {
 			replace(c.site.testDesk, n)
 			c.run(`$("#mail").click()`)
 			c.until(`!$("#letter").hidden`)
-			c.assertNow(emptyLetter)
+			c.assertNow(emptyEmailForm)
 
 			c.Do(chromedp.Reload())
 			c.until(`$("#mail") && ($("#mail").click(), true)`)
-			c.until(emptyLetter)
+			c.until(emptyEmailForm)
 		})
 	}
 }
@@ -89,7 +89,7 @@ func TestBrowserPrefillsOnlyLatestAddress(t *testing.T) {
 
 	c.Do(chromedp.Reload())
 	c.until(`$("#mail") && ($("#mail").click(), true)`)
-	c.until(emptyLetter)
+	c.until(emptyEmailForm)
 }
 
 func TestBrowserReplacedTranscriptLink(t *testing.T) {

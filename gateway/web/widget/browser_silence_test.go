@@ -59,7 +59,7 @@ func TestBrowserPingsLessWhenIdle(t *testing.T) {
 }
 
 // While commits time out, the page marks a message as unsent and delivers it later.
-func TestBrowserNoMajority(t *testing.T) {
+func TestBrowserNoQuorum(t *testing.T) {
 	t.Parallel()
 	g, o := withBlockingStore(options{limits: Limits{CommitTimeout: 20 * time.Millisecond}})
 	h := newTestDesk(t, o)

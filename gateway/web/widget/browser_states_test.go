@@ -73,7 +73,7 @@ func walkWidget(h *testDesk, b chatDriver, at func(state string)) {
 	walkMail(h, b, at)
 }
 
-// walkMail goes through the ways in which a question is answered by mail.
+// walkMail visits the states in which a question is answered by email.
 func walkMail(h *testDesk, b chatDriver, at func(state string)) {
 	h.publish(sampleFAQs()...)
 	h.fields("digital", twoFields)
@@ -393,7 +393,7 @@ func TestBrowserAccessible(t *testing.T) {
 				accessible(state)
 				b.Reachable(state)
 				if b.isTrue(`d.querySelector(".line") && !$('[role="log"] > ul > li.line')`) {
-					t.Errorf("%s: the lines are not a list inside the log", state)
+					t.Errorf("%s: the messages are not a list inside the log", state)
 				}
 			})
 		})
@@ -465,10 +465,10 @@ func TestBrowserKeyboard(t *testing.T) {
 	b.press(kb.Enter)
 	b.until(`frame.checkVisibility() && d.activeElement === $("#text")`)
 	if got := strings.Join(b.lines(), ", "); got != "Where are the maps?|sent, Old ones!|sent" {
-		t.Errorf("lines: %s", got)
+		t.Errorf("messages: %s", got)
 	}
 
-	// Ending takes two steps, and a way back.
+	// Ending the chat needs a confirmation, which can be cancelled.
 	b.press(kb.Shift + kb.Tab)
 	b.run(`$("#end").focus()`)
 	b.press(kb.Enter)

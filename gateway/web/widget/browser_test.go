@@ -16,7 +16,7 @@ import (
 	"refdesk/gateway/web/webtest"
 )
 
-// browser is a browser in front of the patron's pages.
+// browser drives the patron's pages in a browser.
 type browser struct {
 	*webtest.Browser
 	t *testing.T
@@ -76,7 +76,7 @@ func (b *browser) write(field, text string) { chatDriver{scripter: b}.write(fiel
 func (b *browser) ask(question string)      { chatDriver{scripter: b}.ask(question) }
 func (b *browser) pick(pairs ...string)     { chatDriver{scripter: b}.pick(pairs...) }
 
-// say types a line and sends it.
+// say types a message and sends it.
 func (b chatDriver) say(text string) {
 	b.run(`$("#text").value = ` + strconv.Quote(text) + `, $("#compose").requestSubmit()`)
 }

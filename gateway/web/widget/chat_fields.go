@@ -98,9 +98,9 @@ func parseFields(setting string) []chatField {
 
 func tooLong(s string, maxRunes int) bool { return utf8.RuneCountInString(s) > maxRunes }
 
-// fitsLine and fitsEntry report whether a question with its fields fits in a chat or a ticket.
-func fitsLine(text string) bool  { return !tooLong(text, desk.MaxText) }
-func fitsEntry(text string) bool { return len(text) <= desk.MaxBody }
+// fitsMessage and fitsEntry report whether a question with its fields fits in a chat or a ticket.
+func fitsMessage(text string) bool { return !tooLong(text, desk.MaxText) }
+func fitsEntry(text string) bool   { return len(text) <= desk.MaxBody }
 
 // withAllFields appends a form's fields and those of the embedding page to a chat's question. It also
 // returns how many lines they take up, so that retention can delete them.
@@ -111,7 +111,7 @@ func withAllFields(
 	if err != nil {
 		return "", 0, err
 	}
-	return appendFields(question, lines, lang, pageFields, fitsLine)
+	return appendFields(question, lines, lang, pageFields, fitsMessage)
 }
 
 // appendFields is like withAllFields for lines from formatFields, and any size limit.

@@ -92,7 +92,7 @@ func (s *Service) translate(rd desk.Reader, e desk.Event) (out Event, err error)
 		out.Kind = kindLeft
 		out.By = rd.PublicName(e.Staff)
 	case desk.ChatMessagePosted:
-		return s.translateLine(rd, e)
+		return s.translateMessage(rd, e)
 	case desk.OperatorLost:
 		out.Kind = kindReconnecting
 	case desk.ChatMissed:
@@ -176,7 +176,7 @@ func setWaitText(rd desk.Reader, pages *ui.Pages, e desk.Event, out *Event) erro
 	return nil
 }
 
-// translateRedacted returns an "edited" event with the line's new text, or "retracted" if the line
+// translateRedacted returns an "edited" event with the message's new text, or "retracted" if the message
 // was deleted.
 func translateRedacted(rd desk.Reader, e desk.Event) (Event, error) {
 	out := Event{Seq: e.Seq, At: e.At.Std(), Kind: kindRetracted, Of: e.Ref}
@@ -195,8 +195,8 @@ func translateRedacted(rd desk.Reader, e desk.Event) (Event, error) {
 	return out, err
 }
 
-// translateLine returns the event for a posted line, or "retracted" if it has since been deleted.
-func (s *Service) translateLine(rd desk.Reader, e desk.Event) (Event, error) {
+// translateMessage returns the event for a posted message, or "retracted" if it has since been deleted.
+func (s *Service) translateMessage(rd desk.Reader, e desk.Event) (Event, error) {
 	m, err := rd.ChatMessage(e.Chat, e.MessageNumber)
 	if desk.IsNotFound(err) {
 		return Event{Seq: e.Seq, At: e.At.Std(), Kind: kindRetracted, Of: e.Seq}, nil

@@ -86,7 +86,7 @@ func (c replayedChat) events(yield func(Event, error) bool) {
 	}
 }
 
-// finalEvents returns the events that follow a chat's last line. At is zero where it is not recorded.
+// finalEvents returns the events that follow a chat's last message. At is zero where it is not recorded.
 func finalEvents(rd desk.Reader, chat *desk.Chat, ticket uint64) (events []Event, err error) {
 	switch {
 	case chat.State == desk.Closed && chat.EndedWaiting():

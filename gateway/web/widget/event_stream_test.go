@@ -85,7 +85,7 @@ func (w *testSocket) send(v any) {
 	}
 }
 
-// next is the next frame; ok is false when the socket was closed.
+// next returns the next frame; ok is false if the socket was closed.
 func (w *testSocket) next() (f serverFrame, ok bool) {
 	w.t.Helper()
 	select {
@@ -97,7 +97,7 @@ func (w *testSocket) next() (f serverFrame, ok bool) {
 	}
 }
 
-// expect takes the next frame, which has to be of the type.
+// expect reads the next frame, and asserts its type.
 func (w *testSocket) expect(kind string) serverFrame {
 	w.t.Helper()
 	f, ok := w.next()
@@ -398,7 +398,7 @@ func TestExactlyOnce(t *testing.T) {
 	for i := 1; i < lines; i++ {
 		a := h.call("POST", "/api/v1/chats/"+chat+"/messages", token, obj{"id": "m" + strconv.Itoa(i), "text": "line " + strconv.Itoa(i)})
 		if a.status != 201 {
-			t.Fatalf("line %d: %d", i, a.status)
+			t.Fatalf("message %d: %d", i, a.status)
 		}
 	}
 

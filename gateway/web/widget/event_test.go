@@ -172,7 +172,7 @@ func TestStillThere(t *testing.T) {
 }
 
 // A ticket requested by staff is created once the patron supplies an email address.
-func TestAddressMakesATicket(t *testing.T) {
+func TestEmailAddressCreatesTicket(t *testing.T) {
 	h := newTestDesk(t, options{})
 	chat, token, n := h.openIn("", "Hello")
 	h.as("ana", &desk.ClaimChat{Chat: n})
@@ -234,7 +234,7 @@ func TestAddressAfterMissed(t *testing.T) {
 		t.Errorf("chat: %+v", v)
 	}
 	if a := h.call("POST", path+"/messages", token, obj{"id": "m1", "text": "x"}); a.status != 409 {
-		t.Errorf("a line: %d", a.status)
+		t.Errorf("a message: %d", a.status)
 	}
 	if got := h.describeEvents(chat, token); !slices.Equal(got, []string{"missed", fmt.Sprintf("ticket number=%d", v.Ticket)}) {
 		t.Errorf("told: %q", got)

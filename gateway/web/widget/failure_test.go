@@ -86,7 +86,7 @@ func withBlockingStore(o options) (*blockingStore, options) {
 	return g, o
 }
 
-func TestNoMajorityInTime(t *testing.T) {
+func TestCommitTimeout(t *testing.T) {
 	g, o := withBlockingStore(options{limits: Limits{CommitTimeout: 20 * time.Millisecond}})
 	h := newTestDesk(t, o)
 	chat, token, _ := h.open("Hello")
@@ -197,7 +197,7 @@ func TestLeaveBySocket(t *testing.T) {
 }
 
 // Reading a missed chat on any node does not reopen it. Only /here or a new message does.
-func TestOnlyThePatronBringsAnEndedChatBack(t *testing.T) {
+func TestOnlyPatronReopensEndedChat(t *testing.T) {
 	g, o := withBlockingStore(options{nodes: 2})
 	h := newTestDesk(t, o)
 	chat, token, _ := h.open("Hello")
@@ -276,7 +276,7 @@ func TestReceiptsAreBatched(t *testing.T) {
 	}
 }
 
-// expectAny takes the next frame, which has to come.
+// expectAny reads the next frame, and fails if there is none.
 func (w *testSocket) expectAny() serverFrame {
 	w.t.Helper()
 	f, ok := w.next()
@@ -293,7 +293,7 @@ func TestWholeChatIsUnpaged(t *testing.T) {
 		chat, token, _ := h.open("line")
 		for i := 2; i < events; i++ {
 			if a := h.call("POST", "/api/v1/chats/"+chat+"/messages", token, obj{"id": "m" + strconv.Itoa(i), "text": "x"}); a.status != 201 {
-				t.Fatalf("line %d: %d", i, a.status)
+				t.Fatalf("message %d: %d", i, a.status)
 			}
 		}
 

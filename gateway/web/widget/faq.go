@@ -46,7 +46,7 @@ type FAQs interface {
 // Limits of a search.
 const (
 	minQuery    = 2    // code points
-	maxQuery    = 4000 // code points, as many as a line of a chat; longer queries are cut
+	maxQuery    = 4000 // code points, as many as a chat message; longer queries are cut
 	defaultHits = 5
 	maxHits     = 20
 	faqTTL      = 2 * time.Second        // how long the list of FAQs is cached

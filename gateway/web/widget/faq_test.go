@@ -66,7 +66,7 @@ func sampleFAQs() []desk.FAQ {
 	}
 }
 
-// byWord stands in for the search. It finds the FAQs, drafts too, whose questions have one of the
+// byWord is a fake search. It finds the FAQs, including drafts, whose questions contain one of the
 // longer words of a text.
 type byWord struct {
 	store desk.Store

@@ -102,7 +102,7 @@ func TestBrowserFiles(t *testing.T) {
 	b.run(`d.dispatchEvent(new DragEvent("drop", {dataTransfer: ` + webtest.Files("dropped.txt", "fourth") + `, cancelable: true}))`)
 	b.until(`d.querySelectorAll(".line.patron a.file").length === 4 && d.querySelectorAll('[data-tick="sent"]').length === 5`)
 
-	// One that is taken back never reaches staff.
+	// One that is removed never reaches staff.
 	h.hold.Store(new(make(chan struct{})))
 	b.pick("regretted.txt", "oh no")
 	b.until(`$("progress")`)
@@ -146,7 +146,7 @@ func TestBrowserSentPictureIsNotDownloaded(t *testing.T) {
 }
 
 // Cancelling an upload between retries does not block the next one.
-func TestBrowserFileTakenBackBetweenTries(t *testing.T) {
+func TestBrowserFileRemovedBetweenRetries(t *testing.T) {
 	t.Parallel()
 	h := newTestDesk(t, options{})
 	b := newBrowser(t)

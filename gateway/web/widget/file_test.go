@@ -74,7 +74,7 @@ func TestFiles(t *testing.T) {
 		t.Errorf("%d, then %s reads %d %q", first.status, f.File, status, got)
 	}
 
-	// The same once more is the same; the same id never stands for something else.
+	// A repeated upload is idempotent, and its ID cannot be reused for other content.
 	again := h.upload(chat, token, "f1", "map of Willowmere.png", content)
 	if again.status != 200 || !bytes.Equal(first.body, again.body) {
 		t.Errorf("sent again: %d %s, first %s", again.status, again.body, first.body)

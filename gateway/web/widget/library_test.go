@@ -11,7 +11,7 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// newConsortium is a desk that the libraries North and South share, each the other's backup. A
+// newConsortium is a desk that the libraries North and South share, each the other's fallback. A
 // department of the whole desk is there, too.
 func newConsortium(t *testing.T) *testDesk {
 	h := newTestDesk(t, options{})

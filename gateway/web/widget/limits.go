@@ -19,7 +19,7 @@ import (
 type Limits struct {
 	Messages       int           // message burst per chat (20)
 	MessageEvery   time.Duration // refill interval for Messages (500 ms)
-	ChatLength     int           // lines after which the patron can send no more (5,000)
+	ChatLength     int           // messages after which the patron can send no more (5,000)
 	Chats          int           // burst of new chats per network (60)
 	ChatEvery      time.Duration // refill interval for Chats (1 s)
 	Questions      int           // burst of submitted email addresses per network; see limitMail (20)
@@ -116,7 +116,7 @@ func (s *Service) limitUpdate(p patron) error {
 // limitLength rejects the message or file with the given ID if the chat has reached its maximum
 // length. A retry of one of the last messages passes, so that it gets its original reply.
 func (s *Service) limitLength(ctx context.Context, p patron, id string) error {
-	const retryWindow = 20 // lines
+	const retryWindow = 20 // messages
 
 	return s.store.View(ctx, p.actor(), func(rd desk.Reader) error {
 		maxLines := s.chatLength.Load()

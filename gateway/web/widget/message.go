@@ -94,15 +94,15 @@ func (s *Service) publishHint(ctx context.Context, p patron, hint Typing) error 
 	if chat, err := s.unbannedChat(ctx, p); err == nil {
 		s.hints.Publish(hint)
 		if hint.On {
-			s.postponeSilence(ctx, p, chat)
+			s.resetSilence(ctx, p, chat)
 		}
 	}
 	return nil
 }
 
-// postponeSilence keeps a patron who is typing from counting as silent. If it fails, the next
+// resetSilence keeps a patron who is typing from counting as silent. If it fails, the next
 // typing notification tries again.
-func (s *Service) postponeSilence(ctx context.Context, p patron, chat *desk.Chat) {
+func (s *Service) resetSilence(ctx context.Context, p patron, chat *desk.Chat) {
 	near, _ := desk.Get(ctx, s.store, p.actor(), func(r desk.Reader) bool {
 		return r.SilenceNear(chat, desk.TimeOf(s.cfg.Now()))
 	})

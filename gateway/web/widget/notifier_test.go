@@ -54,13 +54,13 @@ func TestSocketDeliversEachEventOnce(t *testing.T) {
 		for next < until {
 			f, ok := w.next()
 			if !ok {
-				t.Fatalf("the socket ended before line %d", next)
+				t.Fatalf("the socket ended before message %d", next)
 			}
 			if f.Event == nil || f.Event.Kind != kindMessage {
 				continue
 			}
 			if *f.Event.Text != strconv.Itoa(next) {
-				t.Fatalf("got line %s, want %d", *f.Event.Text, next)
+				t.Fatalf("got message %s, want %d", *f.Event.Text, next)
 			}
 
 			next++

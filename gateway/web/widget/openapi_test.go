@@ -87,7 +87,7 @@ func TestOpenAPINamesEveryCall(t *testing.T) {
 		t.Errorf("docs/openapi.json (-) and the server (+) differ:\n%s", diff)
 	}
 
-	// What is documented is mounted, and refuses the other method.
+	// Every documented route is mounted, and rejects the other method.
 	for _, name := range doc.Operations() {
 		method, path, _ := strings.Cut(name, " ")
 		path = strings.NewReplacer("{department}", "reference", "{chat}", "1", "{slug}", "maps").Replace(path)
@@ -199,7 +199,7 @@ func TestOpenAPIBodies(t *testing.T) {
 	for _, c := range []struct {
 		call      string
 		good, bad obj
-	}{ // a line reopens the chat, which can't be rated then
+	}{ // a message reopens the chat, which can't be rated then
 		{"/rating", obj{"score": 5, "comment": "Good"}, obj{"score": 6}},
 		{"/questions", ask("a1", "noor@example.org"), ask("a2", "")},
 		{"/faqs/maps/vote", obj{"up": true, "id": "v1"}, obj{"up": "yes"}},

@@ -26,7 +26,7 @@ func (w hookedRecorder) Write(b []byte) (int, error) {
 	return w.ResponseRecorder.Write(b)
 }
 
-// TestLongChatIsStreamed redacts the last line once the response has begun. A handler that had read
+// TestLongChatIsStreamed redacts the last message once the response has begun. A handler that had read
 // the whole chat into memory would still send the old text.
 func TestLongChatIsStreamed(t *testing.T) {
 	for _, tt := range []struct{ name, call, accept string }{

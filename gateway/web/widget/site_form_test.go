@@ -29,7 +29,7 @@ func (s *fakeFileKeeper) Keep(_ context.Context, q *desk.AskQuestion, files []Fo
 	return nil
 }
 
-// fill submits the form of a page on a website, as a browser does; origin "" is a program's.
+// fill submits a website's form as a browser does. An empty origin simulates a non-browser client.
 func (h *testDesk) fill(origin string, values url.Values, file string) httpResult {
 	h.t.Helper()
 	body := new(bytes.Buffer)

@@ -65,7 +65,7 @@ func (t *transcriptText) pieces(yield func(ui.TranscriptPiece) bool) {
 	}
 }
 
-// openTranscript returns the transcript of the patron's chat up to its current last line.
+// openTranscript returns the transcript of the patron's chat up to its current last message.
 func (s *Service) openTranscript(ctx context.Context, p patron) (*transcriptText, error) {
 	chat, err := s.readChat(ctx, p.actor(), p.chat)
 	if err != nil {
@@ -104,7 +104,7 @@ func (s *Service) openTranscript(ctx context.Context, p patron) (*transcriptText
 	return &transcriptText{heading: heading, lines: lines}, nil
 }
 
-// offeredFile returns the URL of the file that staff sent in a line, or "". The patron's own uploads
+// offeredFile returns the URL of the file that staff sent in a message, or "". The patron's own uploads
 // are not offered, because a transcript link goes to an unverified address.
 func (s *Service) offeredFile(rd desk.Reader, m *desk.ChatMessage) (string, error) {
 	if m.Kind != desk.FileMessage || m.From != desk.FromStaff || m.Removed() {
@@ -118,7 +118,7 @@ func (s *Service) offeredFile(rd desk.Reader, m *desk.ChatMessage) (string, erro
 	return s.cfg.Files.URL(f), nil
 }
 
-// transcriptLine formats the author and text of a line.
+// transcriptLine formats the author and text of a message.
 func transcriptLine(rd desk.Reader, texts locale.Texts, m *desk.ChatMessage) (author, text string) {
 	text = m.Text
 	switch m.From {

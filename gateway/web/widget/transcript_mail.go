@@ -32,7 +32,7 @@ type transcriptRequest struct {
 	Email string `json:"email"`
 }
 
-// mailTranscript handles POST /chats/{chat}/transcript and mails a link to the transcript.
+// mailTranscript handles POST /chats/{chat}/transcript and emails a link to the transcript.
 func (s *Service) mailTranscript(r *http.Request, p patron, body transcriptRequest) error {
 	email := cleanLine(body.Email)
 	if email == "" || len(email) > 254 {

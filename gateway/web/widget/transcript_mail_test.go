@@ -19,10 +19,10 @@ import (
 	"refdesk/gateway/web"
 )
 
-// fakeMailer keeps the letters that were given to it.
+// fakeMailer keeps the emails that were given to it.
 type fakeMailer struct {
 	mu      sync.Mutex
-	letters []desk.SystemMail
+	emails  []desk.SystemMail
 	refusal error
 	stalled atomic.Bool
 }
@@ -33,7 +33,7 @@ func (p *fakeMailer) QueueOnce(_ context.Context, l desk.SystemMail) error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.refusal == nil {
-		p.letters = append(p.letters, l)
+		p.emails = append(p.emails, l)
 	}
 	return p.refusal
 }
@@ -42,10 +42,10 @@ func (p *fakeMailer) last(t testing.TB) desk.SystemMail {
 	t.Helper()
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if len(p.letters) == 0 {
-		t.Fatal("no letter")
+	if len(p.emails) == 0 {
+		t.Fatal("no email")
 	}
-	return p.letters[len(p.letters)-1]
+	return p.emails[len(p.emails)-1]
 }
 
 func (p *fakeMailer) refuse(err error) {
@@ -54,7 +54,7 @@ func (p *fakeMailer) refuse(err error) {
 	p.refusal = err
 }
 
-// mailTranscript has a chat's transcript mailed and returns the path that the letter leads to.
+// mailTranscript requests a chat's transcript by email, and returns the path of the emailed link.
 func (h *testDesk) mailTranscript(chat, token string) string {
 	h.t.Helper()
 	if a := h.call("POST", "/api/v1/chats/"+chat+"/transcript", token, obj{"email": "noor@example.org"}); a.status != http.StatusNoContent {
@@ -72,18 +72,18 @@ func TestTranscriptWithoutMailAccount(t *testing.T) {
 	if got.status != http.StatusConflict || !strings.Contains(string(got.body), web.CodeNoMail) {
 		t.Errorf("got %d %s, want 409 no-mail", got.status, got.body)
 	}
-	if n := len(h.post.letters); n != 0 {
+	if n := len(h.post.emails); n != 0 {
 		t.Errorf("%d emails were queued, want 0", n)
 	}
 }
 
-// lastMailedLink is the path that the last letter leads to.
+// lastMailedLink is the path that the last email leads to.
 func (h *testDesk) lastMailedLink() string {
 	h.t.Helper()
 	link := regexp.MustCompile(`\S+/transcript/\S+`).FindString(h.post.last(h.t).Text)
 	path, ok := strings.CutPrefix(link, h.urls[0])
 	if !ok {
-		h.t.Fatalf("the letter leads to %q", link)
+		h.t.Fatalf("the email leads to %q", link)
 	}
 	return path
 }
@@ -128,12 +128,12 @@ func TestMailedTranscript(t *testing.T) {
 
 	for _, said := range []string{"cheap", "evil.example", "We have none", "Ana", "noor"} {
 		if strings.Contains(l.Subject+l.Text, said) {
-			t.Errorf("the letter says %q", said)
+			t.Errorf("the email says %q", said)
 		}
 	}
 
 	if l.To != "noor@example.org" || !strings.HasPrefix(l.Subject, "Tu chat con ") || !strings.Contains(l.Text, "Su número es "+chat+".") {
-		t.Errorf("letter: %+v", l)
+		t.Errorf("email: %+v", l)
 	}
 
 	for i := range 4 {
@@ -152,13 +152,13 @@ func TestMailedTranscript(t *testing.T) {
 	first := l.ID
 	h.mailTranscript(chat, token)
 	if again := h.post.last(t).ID; again != first {
-		t.Errorf("the same letter has the ids %s and %s", first, again)
+		t.Errorf("the same email has the ids %s and %s", first, again)
 	}
 
 	other, token, _ := h.openIn("es", "Hello")
 	h.mailTranscript(other, token)
 	if h.post.last(t).ID == first {
-		t.Error("the letters of two chats have one id")
+		t.Error("the emails of two chats have one id")
 	}
 
 	for _, bad := range []string{path + "A", path[:len(path)-2], "/transcript/AAAA", "/transcript/%00"} {

@@ -21,7 +21,8 @@ import (
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
-// TestMelliumClient signs in with somebody else's client, by every mechanism and both ways of TLS.
+// TestMelliumClient signs in with a third-party client, using every SASL mechanism over STARTTLS and
+// direct TLS.
 func TestMelliumClient(t *testing.T) {
 	h := newFakeHandler()
 	h.stanza = func(_ context.Context, s Stream, el *element.Element, _ uint32) {

@@ -11,8 +11,8 @@ import (
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
-// examine wants a sentence with the given words for each mistake that people make, and one for each
-// thing that a good configuration could have besides.
+// examine expects a diagnosis with the given words for each common misconfiguration, and for each
+// optional feature that a working configuration lacks.
 func examine(t *testing.T, lib *xmpptest.Library, lacks ...string) {
 	t.Helper()
 	right := component.Config{

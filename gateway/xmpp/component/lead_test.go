@@ -121,7 +121,7 @@ func newElections(t *testing.T) *elections {
 	h.first.write(bot, "1")
 	h.first.expectMessage(ana, "waited")
 	h.first.write(c1, "Which book?")
-	h.awaitPatronLine("Which book?")
+	h.awaitPatronMessage("Which book?")
 	return h
 }
 
@@ -220,7 +220,7 @@ func TestCleanHandoverSendsNotice(t *testing.T) {
 	h.assertNotified(h.elect(1))
 }
 
-// What Ana sends again after one break gets lost in the next, a moment later.
+// The message that Ana resends after one outage is lost in the next, a moment later.
 func TestEachOutageSendsNotice(t *testing.T) {
 	h := newElections(t)
 	h.first.crash()
@@ -230,7 +230,7 @@ func TestEachOutageSendsNotice(t *testing.T) {
 	h.assertNotified(h.elect(1))
 }
 
-// Ana has looked for the book for some minutes, and her program doesn't say that she types.
+// Ana has looked for the book for some minutes, and her client sends no typing notifications.
 func TestOutageNoticeInIdleChat(t *testing.T) {
 	h := newElections(t)
 	if err := h.Advance(4 * time.Minute); err != nil {
@@ -240,7 +240,7 @@ func TestOutageNoticeInIdleChat(t *testing.T) {
 	h.assertNotified(h.elect(1))
 }
 
-// The line is held back, and the sentence that says so has no stream to go on.
+// The message is held back, and the sentence that says so has no stream to go on.
 func TestMessageRacingShutdownSendsNotice(t *testing.T) {
 	h := newElections(t)
 	h.first.stepDown("/renewed it")
@@ -260,7 +260,7 @@ func TestShortTermDoesNotHideOutage(t *testing.T) {
 	h.assertNotified(h.elect(0))
 }
 
-// The server has given lines to a node that fails before it has recorded its link.
+// The server has given messages to a node that fails before it has recorded its link.
 func TestUnrecordedLinkCountsAsOutage(t *testing.T) {
 	h := newElections(t)
 	h.first.stepDown()
@@ -271,8 +271,8 @@ func TestUnrecordedLinkCountsAsOutage(t *testing.T) {
 	h.assertNotified(h.elect(0))
 }
 
-// A leader that was paused goes on with a line that Ana has been told to send again.
-func TestAPausedLeaderDeliversNothingLate(t *testing.T) {
+// A leader that was paused goes on with a message that Ana has been told to send again.
+func TestPausedLeaderDeliversNothingLate(t *testing.T) {
 	h := newElections(t)
 	reached, goOn := h.nodes[0].block(&desk.PostChatMessage{})
 	h.first.write(c1, "It is due on Friday.")
@@ -280,14 +280,14 @@ func TestAPausedLeaderDeliversNothingLate(t *testing.T) {
 	second := h.elect(1)
 	h.assertNotified(second)
 	second.send("<message type='chat' from='" + ana + "/pc' to='" + c1 + "' id='again'><body>It is due on Friday.</body></message>")
-	h.awaitPatronLine("It is due on Friday.")
+	h.awaitPatronMessage("It is due on Friday.")
 	goOn()
 	h.first.stepDown()
-	h.awaitPatronLine("It is due on Friday.")
+	h.awaitPatronMessage("It is due on Friday.")
 }
 
-// A leader that was paused before it had recorded its link doesn't take it from its successor.
-func TestAPausedLeaderDoesNotTakeTheLinkBack(t *testing.T) {
+// A leader that was paused before it had recorded its link does not take it from its successor.
+func TestPausedLeaderDoesNotReclaimLink(t *testing.T) {
 	h := newElections(t)
 	h.first.crash()
 	reached, goOn := h.nodes[0].block(&desk.OpenComponentLink{})
@@ -299,10 +299,10 @@ func TestAPausedLeaderDoesNotTakeTheLinkBack(t *testing.T) {
 	paused.conn.Close()
 	<-paused.over
 	third.write(c1, "It is due on Friday.")
-	h.awaitPatronLine("It is due on Friday.")
+	h.awaitPatronMessage("It is due on Friday.")
 }
 
-// Ana has written on before the desk could tell her. It doesn't ask for that line again.
+// Ana has written on before the desk could tell her. It doesn't ask for that message again.
 func TestNoResendRequestForMessageAfterOutage(t *testing.T) {
 	h := newElections(t)
 	h.first.crash()
@@ -313,7 +313,7 @@ func TestNoResendRequestForMessageAfterOutage(t *testing.T) {
 	second.expectMessage(ana, `Ida received "Which book?" and then "Shall I renew it?". If you wrote anything between them`)
 }
 
-// Of two breaks that Ana hasn't heard of yet, she is told once.
+// Two outages that Ana has not been notified of yet cause one notice.
 func TestFlappingLinkSendsOneNotice(t *testing.T) {
 	h := newElections(t)
 	h.first.crash()

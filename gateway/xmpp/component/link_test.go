@@ -37,7 +37,7 @@ func newFakeServer(t testing.TB) *fakeServer {
 	return &fakeServer{t: t, l: l}
 }
 
-// accept takes the desk's next connection.
+// accept accepts the desk's next connection.
 func (s *fakeServer) accept() {
 	s.t.Helper()
 	conn, err := s.l.Accept()
@@ -111,7 +111,7 @@ func TestLink(t *testing.T) {
 	s.accept()
 	s.readUntil("request", func(el *element.Element) bool { return el.Attr("type") == xmpp.Subscribe && el.Attr("to") == ana })
 
-	// The device on which somebody is reached best counts.
+	// The most available device determines the user's presence.
 	s.sendPresence(ana+"/pc", "<show>dnd</show>")
 	h.awaitAvailability("ana", desk.Away)
 	s.sendPresence(ana+"/phone", "")
@@ -128,7 +128,7 @@ func TestLink(t *testing.T) {
 		return xmpp.Bare(el.Attr("from")) == reference && strings.Contains(el.ChildText("jabber:component:accept", "status"), "0 waiting")
 	})
 
-	// What a connection took without saying so comes once more, with the same id.
+	// A stanza that the connection did not confirm is resent with the same id.
 	ida := desk.PatronActor("ida")
 	h.do(ida, &desk.OpenChat{ID: "ida", Department: "reference", Question: "How do I renew?", Node: "n0", Name: "Ida"})
 	s.expectMessage(ana, "How do I renew?")
@@ -155,7 +155,7 @@ func TestLink(t *testing.T) {
 		t.Errorf("got %s", el)
 	}
 
-	// Who isn't seen and writes is served, and asked to be seen.
+	// A user without a presence subscription who writes is served, and gets a subscription request.
 	s.send("<message type='chat' from='ben@" + xmpptest.LibraryDomain + "/x' to='" + bot + "' id='q'><body>queue</body></message>")
 	s.readUntil("request", func(el *element.Element) bool {
 		body := el.ChildText("jabber:component:accept", "body")
@@ -187,7 +187,7 @@ func TestLink(t *testing.T) {
 	s.send("<message type='chat' from='" + ana + "/pc' to='" + bot + "' id='old'><body>queue</body></message>")
 	s.readUntil("refusal", func(el *element.Element) bool { return el.Attr("id") == "old" && el.Attr("type") == xmpp.TypeError })
 
-	// What the desk has not confirmed by the end of its term comes back.
+	// A message that the desk has not confirmed by the end of its term bounces.
 	h.Refuse(&desk.Error{Code: desk.NoQuorum})
 	s.send("<message type='chat' from='ben@" + xmpptest.LibraryDomain + "/x' to='" + bot + "' id='late'><body>off</body></message>")
 	s.send("<iq type='get' from='eve@" + xmpptest.LibraryDomain + "/x' to='" + bot + "' id='behind'><ping xmlns='urn:xmpp:ping'/></iq>")
@@ -203,10 +203,10 @@ func TestLink(t *testing.T) {
 	h.Refuse(nil)
 }
 
-// On the library's server, too, a line is of use only to devices that know which chat is there.
+// On the library's server, too, a slot is of use only to devices that know which chat is there.
 func TestSlotsOverTheLink(t *testing.T) {
 	t.Parallel()
-	const line1 = "line1@" + xmpptest.ComponentDomain
+	const slot1 = "line1@" + xmpptest.ComponentDomain
 	s := newFakeServer(t)
 	h := startLinked(t, &xmpptest.Library{Component: s.l.Addr().String()})
 	s.accept()
@@ -218,7 +218,7 @@ func TestSlotsOverTheLink(t *testing.T) {
 		s.send("<message type='chat' from='" + ana + "/" + device + "' to='" + to + "' id='" + text + "'><body>" + text + "</body></message>")
 	}
 
-	// Who has just accepted the desk gets lines. They ask one after another, and say why; one is
+	// Staff who have just accepted the desk get slots. They ask one after another, and say why; one is
 	// declined.
 	for i, answer := range []string{xmpp.Subscribed, xmpp.Unsubscribed, xmpp.Subscribed, xmpp.Subscribed} {
 		line := "line" + strconv.Itoa(i+1) + "@" + xmpptest.ComponentDomain
@@ -236,25 +236,25 @@ func TestSlotsOverTheLink(t *testing.T) {
 	s.expectMessage(ana, "How do I renew?")
 	s.off = ana + "/phone"
 	write("pc", bot, "1")
-	if el := s.expectMessage(ana, "NEW CHAT ON LINE 1"); el.Attr("from") != line1 {
+	if el := s.expectMessage(ana, "NEW CHAT ON LINE 1"); el.Attr("from") != slot1 {
 		t.Errorf("got %s", el)
 	}
 	s.readUntil("ping to the desk PC", func(el *element.Element) bool { return el.Local == "iq" && el.Attr("to") == ana+"/pc" })
-	write("pc", line1, "Which book?")
-	h.awaitPatronLine("Which book?")
-	write("phone", line1, "It is due on Friday.")
+	write("pc", slot1, "Which book?")
+	h.awaitPatronMessage("Which book?")
+	write("phone", slot1, "It is due on Friday.")
 	s.expectMessage(ana, "Not sent: this slot has Ida's chat now")
 	s.off = ""
-	write("phone", line1, "!who")
+	write("phone", slot1, "!who")
 	s.expectMessage(ana, "Not done:")
 	s.readUntil("ping to the phone", func(el *element.Element) bool { return el.Local == "iq" && el.Attr("to") == ana+"/phone" })
-	write("phone", line1, "!send")
-	h.awaitPatronLine("It is due on Friday.")
+	write("phone", slot1, "!send")
+	h.awaitPatronMessage("It is due on Friday.")
 	s.sendPresence(ana+"/tablet", "")
 	s.expectMessage(ana+"/tablet", "Line 1 is chat 1 Ida")
 	s.readUntil("ping to the tablet", func(el *element.Element) bool { return el.Local == "iq" && el.Attr("to") == ana+"/tablet" })
-	write("tablet", line1, "Shall I renew it?")
-	h.awaitPatronLine("Shall I renew it?")
+	write("tablet", slot1, "Shall I renew it?")
+	h.awaitPatronMessage("Shall I renew it?")
 }
 
 // A phone that sleeps is rung, but makes nobody available; once it is heard, it does.

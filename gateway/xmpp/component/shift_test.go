@@ -357,8 +357,8 @@ func (h *linkedDesk) postAsPatron(p desk.Actor, text string) {
 	h.do(p, &desk.PostChatMessage{Chat: 1, ID: text, Kind: desk.TextMessage, Text: text})
 }
 
-// awaitPatronLine waits until the patron of chat 1 has a line, and reports how often.
-func (h *linkedDesk) awaitPatronLine(text string) {
+// awaitPatronMessage waits until the patron of chat 1 has a message, and reports how often.
+func (h *linkedDesk) awaitPatronMessage(text string) {
 	h.t.Helper()
 	h.await("the patron reads "+text, func(r desk.Reader) (bool, error) {
 		messages, err := r.ChatMessages(1, 0, 0)
@@ -408,7 +408,7 @@ func shift(t *testing.T, lib *xmpptest.Library, change ...func(*component.Config
 	h.do(ida, &desk.OpenChat{ID: "ida", Department: "reference", Question: "How do I renew?", Node: "n0", Name: "Ida"})
 	ana.WaitMessage(bot, "How do I renew?")
 
-	// Another device is rung when it comes online, and hears once from each contact.
+	// Another device is rung when it comes online, and gets one stanza from each contact.
 	pc := xmpptest.StartSlixmpp(t, lib.Login("ana"))
 	pc.WaitMessage(bot, "How do I renew?")
 	for _, contact := range []string{bot, l1} {
@@ -421,9 +421,9 @@ func shift(t *testing.T, lib *xmpptest.Library, change ...func(*component.Config
 		device.WaitMessage(l1, "How do I renew?")
 	}
 	ana.Say(l1, "Grüße 👋 which book?")
-	h.awaitPatronLine("Grüße 👋 which book?")
+	h.awaitPatronMessage("Grüße 👋 which book?")
 
-	// A device that comes in the middle of a chat can read what was said.
+	// A device that connects in the middle of a chat can read its history.
 	tablet := xmpptest.StartSlixmpp(t, lib.Login("ana"))
 	tablet.WaitMessage(l1, "Line 1 is chat")
 	h.postAsPatron(ida, "The red one.")
@@ -442,7 +442,7 @@ func shift(t *testing.T, lib *xmpptest.Library, change ...func(*component.Config
 		}
 	}
 
-	// A line that gets lost without an error is told.
+	// A message that gets lost without an error is reported.
 	h.lose("It is due on Friday.", func() { ana.Say(l1, "It is due on Friday.") })
 	h.cut(signIn(t, lib, "ben"))
 	h.postAsPatron(ida, "Are you there?")
@@ -454,7 +454,7 @@ func shift(t *testing.T, lib *xmpptest.Library, change ...func(*component.Config
 	ana.WaitMessage(l1, "The last message that Ida received is from you: \"Grüße 👋 which book?\"")
 	ana.WaitMessage(l1, "Are you there?")
 	ana.Say(l1, "Yes, it is renewed.")
-	h.awaitPatronLine("Yes, it is renewed.")
+	h.awaitPatronMessage("Yes, it is renewed.")
 	for _, text := range []string{"The red one.", "Are you there?"} {
 		assertReceivedOnce(t, ana, text)
 	}

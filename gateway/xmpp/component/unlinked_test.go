@@ -12,8 +12,9 @@ import (
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
-// TestUnlinkedAccountIsRejected: whoever has a librarian's name on the library's server gets no chats until
-// an admin connects them. They are told whom to ask, once, and the admins see that they wait.
+// TestUnlinkedAccountIsRejected: a user of the library's server who has a librarian's username gets no
+// chats until an admin links the accounts. The user is told once whom to ask, and admins see the
+// pending request.
 func TestUnlinkedAccountIsRejected(t *testing.T) {
 	t.Parallel()
 	const ben = "ben@" + xmpptest.LibraryDomain

@@ -135,7 +135,7 @@ func (m *member) archivedMessage(r desk.Reader, e desk.Event, chat string) (*ele
 		}
 		return nil, nil
 	case desk.ChatMessagePosted:
-		l, err := m.lineOf(r, e)
+		l, err := m.messageOf(r, e)
 		if err != nil {
 			return nil, err
 		}
@@ -156,7 +156,7 @@ func (m *member) archivedMessage(r desk.Reader, e desk.Event, chat string) (*ele
 // archivedChange rebuilds the correction or retraction of a chat message. A client that already has
 // the original learns of the change only from this entry (XEP-0424, Business Rules).
 func (m *member) archivedChange(r desk.Reader, e desk.Event, chat string) (*element.Element, error) {
-	l, err := m.lineOf(r, e)
+	l, err := m.messageOf(r, e)
 	if err != nil {
 		return nil, err
 	}

@@ -52,9 +52,9 @@ func (s *staffClient) archive(page string, fields ...string) (f found) {
 	return f
 }
 
-// The phone reads what was said at the library's computer: once, in order, and no more than the
-// desk still has.
-func TestASecondDeviceReadsTheChatSoFar(t *testing.T) {
+// The phone gets the messages from the library's computer once, in order, and only those that the desk
+// still has.
+func TestSecondDeviceReadsChatFromArchive(t *testing.T) {
 	h := newTestDesk(t, 2)
 	ana, p := h.claimedChat()
 	ben := h.online("ben", 1)
@@ -80,10 +80,10 @@ func TestASecondDeviceReadsTheChatSoFar(t *testing.T) {
 	if live.Attr("by") != "ana@"+domain || live.Attr("id") != all.ids[1] {
 		t.Errorf("live it came as %s, from the archive as %s", live, all.ids[1])
 	}
-	// A client recognises its own lines by the full address and its own id.
+	// A client recognises its own messages by the full address and its own id.
 	for _, msg := range slices.Concat(all.own[:1], phone.archive("", "with", c1).own) {
 		if msg.Attr("from") != ana.JID || xmpp.OriginID(msg) != msg.Attr("id") || xmpp.OriginID(msg) == "" {
-			t.Errorf("its own line came as %s", msg)
+			t.Errorf("its own message came as %s", msg)
 		}
 	}
 	phone.Send("<presence/>")

@@ -29,8 +29,8 @@ func (h *testDesk) goOnline(account string, node int) *staffClient {
 	return s
 }
 
-// assertBriefed checks the beginnings of the messages about duty, absences and notices that a client has got
-// since the last call.
+// assertBriefed checks the beginnings of the messages about duty, out-of-office dates and notices that
+// a client has got since the last call.
 func (h *testDesk) assertBriefed(s *staffClient, want ...string) {
 	h.t.Helper()
 	const ping = "<ping xmlns='urn:xmpp:ping'/>" // unlike sync, ask keeps the messages before its answer

@@ -11,8 +11,8 @@ import (
 	"refdesk/gateway/console"
 )
 
-// historyLines is how many lines of a chat its introduction quotes.
-const historyLines = 50
+// maxIntroMessages is how many messages of a chat its introduction quotes.
+const maxIntroMessages = 50
 
 // deliverMessage delivers a chat message to a participant. The sender's other clients get a carbon.
 //
@@ -24,7 +24,7 @@ func (m *member) deliverMessage(ctx context.Context, e desk.Event, to recipients
 		return
 	}
 
-	l, ok := read(ctx, m, func(r desk.Reader) (renderedMessage, error) { return m.lineOf(r, e) })
+	l, ok := read(ctx, m, func(r desk.Reader) (renderedMessage, error) { return m.messageOf(r, e) })
 	if !ok {
 		return
 	}
@@ -50,7 +50,7 @@ func (m *member) deliverMessage(ctx context.Context, e desk.Event, to recipients
 		}
 	case fileURL == "":
 		for _, c := range to.clients {
-			m.deliver(to.only(c), e, from, id, c.lineText(from, l))
+			m.deliver(to.only(c), e, from, id, c.messageText(from, l))
 			if l.warning != "" {
 				c.send(c.eventMessage(to, e, from, id+"-danger", m.r.markSystem(from, l.warning)))
 			}
@@ -60,7 +60,7 @@ func (m *member) deliverMessage(ctx context.Context, e desk.Event, to recipients
 		}
 	default:
 		for _, c := range to.clients {
-			c.send(c.eventMessage(to, e, from, id+"-name", c.lineText(from, l)))
+			c.send(c.eventMessage(to, e, from, id+"-name", c.messageText(from, l)))
 		}
 		m.deliver(to, e, from, id, fileURL)
 	}
@@ -79,8 +79,8 @@ type renderedMessage struct {
 	noStore bool // the patron opted out of storing the chat
 }
 
-// lineOf loads and formats the chat message that e refers to.
-func (m *member) lineOf(r desk.Reader, e desk.Event) (renderedMessage, error) {
+// messageOf loads and formats the chat message that e refers to.
+func (m *member) messageOf(r desk.Reader, e desk.Event) (renderedMessage, error) {
 	chat, l, err := r.ChatAndMessage(e.Chat, e.MessageNumber)
 	if err != nil {
 		return renderedMessage{}, err
@@ -188,7 +188,7 @@ func (m *member) introduction(r desk.Reader, e desk.Event, hint string, now desk
 	}
 
 	messages = slices.DeleteFunc(messages, func(m *desk.ChatMessage) bool { return m.Seq > e.Seq })
-	messages = messages[len(messages)-min(len(messages), historyLines):]
+	messages = messages[len(messages)-min(len(messages), maxIntroMessages):]
 	text := console.Intro(r, m.account, chat, hint, m.r.withFiles(r, messages), now)
 	if notice := console.AddressNotice(r, chat); notice != "" {
 		text += "\n" + notice

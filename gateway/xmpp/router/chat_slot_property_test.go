@@ -21,7 +21,7 @@ import (
 	"refdesk/gateway/notify/dispatch"
 )
 
-// slotWorld is a desk where ana has her chats on fixed lines, on devices that read what comes when
+// slotWorld is a desk where ana has her chats in chat slots, on devices that read what comes when
 // it suits them.
 type slotWorld struct {
 	*desktest.Store
@@ -32,7 +32,7 @@ type slotWorld struct {
 	devices []*slotDevice
 	typed   int
 	chats   uint64
-	chosen  map[string]bool // texts that she has sent after she read whose the line is
+	chosen  map[string]bool // texts that she has sent after she read which chat has the slot
 }
 
 // slotDevice is a device and what its user has read there.
@@ -42,8 +42,8 @@ type slotDevice struct {
 	waits  []slotStanza // not read yet
 	heard  []string     // all of them
 	on     map[uint64]uint64
-	drafts map[uint64]uint64 // by line: the chat that somebody had in mind when they began to write
-	held   map[uint64]string // by line: a text that the device knows to be held
+	drafts map[uint64]uint64 // by slot: the chat that somebody had in mind when they began to write
+	held   map[uint64]string // by slot: a text that the device knows to be held
 }
 
 type slotStanza struct {
@@ -132,7 +132,7 @@ func newSlotWorld(t *rapid.T) *slotWorld {
 	return w
 }
 
-// take has a patron ask, and ana take the chat.
+// take opens a chat, which ana claims.
 func (w *slotWorld) take() {
 	w.chats++
 	w.must(w.try(desk.PatronActor(fmt.Sprint("p", w.chats)), &desk.OpenChat{
@@ -167,10 +167,10 @@ func (w *slotWorld) end() {
 	w.r.work.Wait()
 }
 
-// told finds which chat a line is said to have: by a chat's introduction, a reminder, or a refusal.
+// told finds which chat a slot is said to have: by a chat's introduction, a reminder, or a refusal.
 var told = regexp.MustCompile(`(?:NEW CHAT ON LINE \d\nChat |Line \d is chat |chat now, number )(\d+)`)
 
-// read has somebody read the next stanzas of a device.
+// read processes the next stanzas of a device.
 func (d *slotDevice) read(n int) {
 	var tokens []any
 	for _, x := range d.waits[:n] {
@@ -203,13 +203,13 @@ func (d *slotDevice) show(priority string) {
 	d.w.settle()
 }
 
-// say sends what stands in a line's field.
+// say sends the text in a slot's field.
 func (d *slotDevice) say(slot uint64, text string) {
 	delete(d.drafts, slot)
 	d.send(slot, element.Text(xmpp.NSClient, "body", text))
 }
 
-// write types a line for the chat that its writer has in mind.
+// write types a message for the chat that its writer has in mind.
 func (d *slotDevice) write(slot uint64) {
 	chat, began := d.drafts[slot]
 	if !began {
@@ -259,8 +259,8 @@ func (w *slotWorld) find(text string) (found bool) {
 // doings are drawn; those in front come more often.
 var doings = []string{"write", "end", "wait", "take", "read all", "write", "begin", "read", "take", "end", "wait", "ask", "take unheard", "send", "close", "pass", "back", "device"}
 
-// Whatever comes when, and whoever has read what: nothing that was typed for one patron reaches the
-// next on the same line, unless its writer says so, and nothing is lost without a word.
+// For any order of delivery and reading, text typed for one patron never reaches the next patron in the
+// same slot unless the sender confirms it, and no text is lost silently.
 func TestSlotReuseNeverMisdelivers(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w := newSlotWorld(t)
@@ -268,7 +268,7 @@ func TestSlotReuseNeverMisdelivers(t *testing.T) {
 
 		ana := desk.StaffActor("ana", "")
 		w.take()
-		w.take() // these two stay, so that the others often come to a line that had another chat
+		w.take() // these two stay, so that the others often come to a slot that had another chat
 		for range rapid.IntRange(20, 60).Draw(t, "steps") {
 			d := w.devices[rapid.IntRange(0, len(w.devices)-1).Draw(t, "device")]
 			slot := uint64(rapid.IntRange(3, 4).Draw(t, "line"))

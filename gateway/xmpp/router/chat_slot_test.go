@@ -17,28 +17,28 @@ import (
 
 const slot1 = "line1@chat.desk.example"
 
-// A librarian has her chats on fixed lines. What she was typing for one patron when the line got
-// the next stays with her.
+// A librarian uses chat slots. Text that she was typing for one patron is held if the slot has gone to
+// the next.
 func TestChatSlots(t *testing.T) {
 	h := newTestDesk(t, 2)
 	ana := h.online("ana", 0)
 	ana.write(bot, "mode lines")
 	if item := ana.expectPush(slot1); item.Attr("name") != "Line 1" {
-		t.Errorf("the line as a contact: %s", item)
+		t.Errorf("the slot as a contact: %s", item)
 	}
 	ana.sync()
 	mia := h.openChat("p1", "Hello?")
 	ana.receive(bot, xmpptest.Ring(1))
 	ana.write(bot, "1")
 	if item := ana.expectPush(slot1); item.Attr("name") != "Line 1: 1 Ida – Reference" {
-		t.Errorf("a chat on the line: %s", item)
+		t.Errorf("a chat in the slot: %s", item)
 	}
 	if el := ana.expectPresence(slot1); el.Attr("type") != "" {
-		t.Errorf("a chat on the line: %s", el)
+		t.Errorf("a chat in the slot: %s", el)
 	}
 	intro := ana.receive(slot1, "Hello?")
 	if body := xmpp.Body(intro); !strings.HasPrefix(body, "[Desk] NEW CHAT ON LINE 1") {
-		t.Errorf("the line begins with %q", body)
+		t.Errorf("the slot begins with %q", body)
 	}
 	h.confirm(ana, intro)
 	h.say(mia, 1, "Is anybody there?")
@@ -65,7 +65,7 @@ func TestChatSlots(t *testing.T) {
 		}
 	}
 
-	// Her phone reads it in the archive as it was said, and learns which chat is where.
+	// Her phone gets the original messages from the archive, and learns which chat is in which slot.
 	phone := h.signIn("ana", 1)
 	want := []string{"Ida: Is anybody there?", "> We open at 10", "> We open at 10"} // the last is the correction
 	for _, with := range [][]string{nil, {"with", slot1}} {
@@ -74,7 +74,7 @@ func TestChatSlots(t *testing.T) {
 		}
 	}
 	if got := phone.archive("", "with", "line2@chat.desk.example").texts; len(got) > 0 {
-		t.Errorf("of another line the archive has %q", got)
+		t.Errorf("of another slot the archive has %q", got)
 	}
 	phone.Send("<presence/>")
 	phone.receive(slot1, "Line 1 is chat 1 Ida")
@@ -84,8 +84,8 @@ func TestChatSlots(t *testing.T) {
 		t.Errorf("a copy of what she wrote: %s", el)
 	}
 
-	// The line rests after the chat. Then it is Bea's, and what comes from a device that hasn't
-	// heard of her is held.
+	// The slot stays unused for a while after the chat. Then it is Bea's, and what comes from a device
+	// that hasn't heard of her is held.
 	ana.write(slot1, "!close! renewals")
 	if el := ana.expectPresence(slot1); el.Attr("type") != xmpp.Unavailable {
 		t.Errorf("after the close: %s", el)
@@ -122,7 +122,7 @@ func TestChatSlots(t *testing.T) {
 		t.Errorf("the first patron reads (-want +got):\n%s", diff)
 	}
 
-	// When all lines are taken a chat has its own address. Chats that wait are no contacts here.
+	// When all slots are taken a chat has its own address. Chats that wait are no contacts here.
 	h.openChat("p6", "Me too")
 	h.do(desk.StaffActor("ana", ""), &desk.ClaimChat{Chat: 6})
 	phone.receive("c6@chat.desk.example", "All your chat slots are in use")

@@ -142,8 +142,8 @@ func TestUnsupportedMessagesDoNotReachPatron(t *testing.T) {
 	h.assertTranscript(p, "Hello?")
 }
 
-// What the desk says in a chat has its mark, and what a patron says never has.
-func TestAPatronCantSpeakAsTheDesk(t *testing.T) {
+// The desk's messages in a chat start with its prefix, and a patron's never do.
+func TestPatronCannotImpersonateDesk(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana, p := h.claimedChat()
 	read := func(part, want string) {

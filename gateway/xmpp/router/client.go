@@ -56,7 +56,7 @@ type client struct {
 	committedAt     time.Time
 	lostDone        chan struct{} // closed when the MarkSessionLost attempt finishes
 	commitScheduled bool          // a presence commit is pending
-	sent            []sentMessage // lines waiting for receipts from the patron's page
+	sent            []sentMessage // messages waiting for receipts from the patron's page
 	caps            string        // the caps hash from which pepNodes was derived
 }
 

@@ -115,8 +115,8 @@ func TestCarbonsOfColleaguesMessages(t *testing.T) {
 	copied("sent", "Hello Ana")
 }
 
-// What is written to a colleague who isn't there comes later, as it was.
-func TestAnEncryptedMessageWaitsForItsReader(t *testing.T) {
+// A message to an offline colleague is delivered later, unchanged.
+func TestEncryptedMessageWaitsForRecipient(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana := h.online("ana", 0)
 	ana.Send("<message type='chat' to='ben@" + domain + "/phone' id='m1'><encrypted xmlns='urn:xmpp:omemo:2'>QUJD</encrypted></message>")

@@ -55,7 +55,7 @@ func (c *client) wrote(chat uint64, id string) bool {
 	return slices.Contains(c.written, writtenID{chat, id})
 }
 
-// changeMessage corrects or retracts a line that the client has sent to a patron, or added to a draft.
+// changeMessage corrects or retracts a message that the client has sent to a patron, or added to a draft.
 func (c *client) changeMessage(ctx context.Context, el *element.Element, at xmpp.Target, from, id, kind string, num uint32) {
 	guard := c.newSlotGuard(at.Slot)
 	a, _, ok := c.runConsole(ctx, el, placeOf(at), num, func(in console.Input) (console.Response, error) {
@@ -87,7 +87,7 @@ func (m *member) messageChanged(ctx context.Context, e desk.Event, to recipients
 	}
 	defer m.announce(ctx, e, to)
 
-	l, ok := read(ctx, m, func(r desk.Reader) (renderedMessage, error) { return m.lineOf(r, e) })
+	l, ok := read(ctx, m, func(r desk.Reader) (renderedMessage, error) { return m.messageOf(r, e) })
 	if !ok {
 		return
 	}

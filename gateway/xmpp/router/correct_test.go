@@ -14,8 +14,8 @@ import (
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
-// A librarian corrects what she wrote and takes it back: the patron reads the new text, and
-// colleagues in the chat see it in its place.
+// A librarian corrects a message and then retracts it. The patron gets the new text, and colleagues in
+// the chat see it replace the old.
 func TestCorrectionAndRetraction(t *testing.T) {
 	h := newTestDesk(t, 2)
 	ana, p := h.claimedChat()
@@ -80,7 +80,7 @@ func TestCorrectionOfUnsentTextIsNewInput(t *testing.T) {
 	ana.sendPayload(c1, "m5", correction("m1", "Hello Ida, yes you can"))
 	h.assertTranscript(p, "Hello?", "Hello Ida, yes you can")
 
-	// What is taken back before it was sent stays unsent.
+	// A message that is retracted before it was sent stays unsent.
 	ana.sendPayload(c1, "m6", "<body>!oops</body>")
 	ana.sendPayload(c1, "m7", retraction("m6"))
 	ana.sendPayload(c1, "m8", "<body>!send</body>")
@@ -91,7 +91,7 @@ func TestCorrectionOfUnsentTextIsNewInput(t *testing.T) {
 	ana.receive(c1, "is closed and tagged renewals")
 }
 
-// On a fixed line, a message that the desk doesn't know may have gone to the patron before.
+// In a chat slot, a message that the desk doesn't know may have gone to the patron before.
 func TestCorrectionDoesNotReachNextPatronInSlot(t *testing.T) {
 	const line = "line1@chat.desk.example"
 	h := newTestDesk(t, 1)
@@ -108,8 +108,8 @@ func TestCorrectionDoesNotReachNextPatronInSlot(t *testing.T) {
 	h.assertTranscript(p, "Hello?", "Yes, you can")
 }
 
-// Profanity names the last correction, not the first message. Any node knows which line that is.
-func TestACorrectionIsCorrected(t *testing.T) {
+// Profanity names the last correction, not the first message. Any node knows which message that is.
+func TestCorrectingACorrection(t *testing.T) {
 	h := newTestDesk(t, 2)
 	ana, p := h.claimedChat()
 	ana.sendPayload(c1, "m1", "<body>We open at 9</body>")
@@ -209,7 +209,7 @@ func TestCorrectionIDsForProfanity(t *testing.T) {
 	}
 }
 
-func TestADraftIsCorrected(t *testing.T) {
+func TestDraftCorrection(t *testing.T) {
 	h := newTestDesk(t, 1)
 	h.ticket()
 	ana := h.online("ana", 0)

@@ -426,7 +426,7 @@ func (h *testDesk) do(who desk.Actor, c desk.Command) desk.Result {
 	return result
 }
 
-// say posts a patron's line.
+// say posts a patron's message.
 func (h *testDesk) say(p desk.Actor, chat uint64, text string) desk.Result {
 	h.t.Helper()
 	return h.do(p, &desk.PostChatMessage{Chat: chat, ID: text, Kind: desk.TextMessage, Text: text})

@@ -43,7 +43,8 @@ func (r *Router) DeviceOnline(s c2s.Stream, address string, rings bool) {
 	})
 }
 
-// runs reports whether one of the client's devices has a resource that starts with a program's name.
+// runs reports whether one of the client's devices has a resource that starts with an XMPP client's
+// name.
 func (c *client) runs(program string) bool {
 	devices := []string{c.s.JID()}
 	if c.shared != nil {

@@ -43,8 +43,8 @@ func (r *Router) withFiles(rd desk.Reader, messages []*desk.ChatMessage) []*desk
 	return messages
 }
 
-// transcriptLines is like withFiles, for the chat transcript attached to a ticket.
-func (r *Router) transcriptLines(all []desk.TicketChatMessage) []*desk.ChatMessage {
+// transcriptMessages is like withFiles, for the chat transcript attached to a ticket.
+func (r *Router) transcriptMessages(all []desk.TicketChatMessage) []*desk.ChatMessage {
 	out := make([]*desk.ChatMessage, len(all))
 	for i, x := range all {
 		out[i] = x.Message

@@ -145,7 +145,7 @@ func TestFilesGoBothWays(t *testing.T) {
 	}
 }
 
-// What came while nobody was signed in comes afterwards, with its time.
+// A file that arrived while the user was offline is delivered later, with its timestamp.
 func TestOfflineFileDelivery(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana, p := h.claimedChat()
@@ -168,7 +168,7 @@ func TestOfflineFileDelivery(t *testing.T) {
 	}
 }
 
-func TestAFileForAColleagueStaysAMessage(t *testing.T) {
+func TestFileToColleagueIsDirectMessage(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana := h.online("ana", 0)
 	ben := h.online("ben", 0)

@@ -68,7 +68,7 @@ func TestHelpAnswerIsDeliveredOffline(t *testing.T) {
 	ana.receive(c1, "Lena has answered your call for help in chat 1")
 }
 
-// contact makes somebody the one who is told of urgent chats.
+// contact makes an account the contact for urgent chats.
 func (h *testDesk) contact(account string) {
 	h.t.Helper()
 	if err := h.Admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.UrgentContactsSetting, Value: account}}); err != nil {

@@ -180,7 +180,7 @@ func TestRosterGroupsInReverseOrder(t *testing.T) {
 	}
 }
 
-// What may be typed may be filled in too: the form asks, and the answer says what was done.
+// Commands are also available as forms, whose response says what was done.
 func TestCommandsAsForms(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana := h.online("ana", 0)

@@ -166,7 +166,7 @@ func (h *testDesk) reconnect(name string, node int) *staffClient {
 }
 
 // A second client rings for what is ringing, although the desk rings only at the first.
-func TestASecondClientIsRungToo(t *testing.T) {
+func TestSecondClientIsRung(t *testing.T) {
 	h := newTestDesk(t, 1)
 	pc := h.online("ana", 0)
 	h.openChat("p1", "Hello?")
@@ -178,7 +178,7 @@ func TestASecondClientIsRungToo(t *testing.T) {
 	s.receive(bot, xmpptest.Ring(1))
 }
 
-func TestANegativePriorityTakesNoMessages(t *testing.T) {
+func TestNegativePriorityGetsNoMessages(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ben := h.online("ben", 0)
 	ana := h.signIn("ana", 0)
@@ -199,9 +199,9 @@ func TestANegativePriorityTakesNoMessages(t *testing.T) {
 	}
 }
 
-// The stream breaks in the middle; on another node the client learns how far it got and sends the
-// rest again.
-func TestResumingOnAnotherNodeDoublesNothing(t *testing.T) {
+// The stream breaks midway. On another node, the client learns how much was handled and resends the
+// rest.
+func TestResumeOnAnotherNodeCausesNoDuplicates(t *testing.T) {
 	h := newTestDesk(t, 2)
 	ana, p := h.claimedChat()
 	ana.Send("<enable xmlns='urn:xmpp:sm:3' resume='true'/>")
@@ -227,7 +227,7 @@ func TestResumingOnAnotherNodeDoublesNothing(t *testing.T) {
 	h.assertTranscript(p, "Hello?", "one", "two", "three")
 }
 
-// A client without stream management sends its line again after a broken connection, with the same id.
+// A client without stream management sends its message again after a broken connection, with the same id.
 func TestMessageResentAfterReconnectIsDeduplicated(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana, p := h.claimedChat()
@@ -241,7 +241,7 @@ func TestMessageResentAfterReconnectIsDeduplicated(t *testing.T) {
 	h.assertTranscript(p, "Hello?", "one")
 }
 
-// Without a majority the ack stands still; when there is one again, the line is there once.
+// Without a quorum the ack does not advance. Once there is one again, the message is stored once.
 func TestNoAckWithoutQuorum(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana, p := h.claimedChat()
@@ -259,14 +259,14 @@ func TestNoAckWithoutQuorum(t *testing.T) {
 	h.assertTranscript(p, "Hello?", "one")
 }
 
-func TestADisabledPersonsStreamEnds(t *testing.T) {
+func TestDisablingAccountEndsStream(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana := h.online("ana", 0)
 	h.do(desk.Actor{Kind: desk.AdminKind, ID: "x"}, &desk.DisableStaff{Account: "ana"})
 	ana.ExpectStreamError("not-authorized")
 }
 
-func TestACarbonShowsWhatTheOtherClientSent(t *testing.T) {
+func TestCarbonsOfSentMessages(t *testing.T) {
 	h := newTestDesk(t, 1)
 	pc := h.online("ana", 0)
 	c := h.connect(0)
@@ -325,8 +325,8 @@ func TestDangerRingsBeyondTheLimit(t *testing.T) {
 	ana.receive(bot, "May be in danger: Ida asks")
 }
 
-// What happened too long ago for the events is told from the records.
-func TestAChatIsIntroducedWhenItsEventsAreGone(t *testing.T) {
+// If the events have expired, the introduction is built from the records.
+func TestChatIsIntroducedAfterEventsExpire(t *testing.T) {
 	h := newTestDesk(t, 1)
 	pc := h.online("ana", 0)
 	ben := h.online("ben", 0)
@@ -354,8 +354,8 @@ func TestAChatIsIntroducedWhenItsEventsAreGone(t *testing.T) {
 	}
 }
 
-// A client that its person takes offline says so. The patron is told at once, and doesn't wait as
-// long as for one whose connection broke.
+// A client that signs off says so. The patron is told immediately, without the grace period for a
+// broken connection.
 func TestSignOffReleasesChats(t *testing.T) {
 	for _, c := range []struct {
 		how     string
@@ -401,7 +401,7 @@ func TestSignOffReleasesChats(t *testing.T) {
 	}
 }
 
-// olderStore is a desk on which a node's program doesn't know AdvanceReadPositions yet.
+// olderStore is a desk with a node whose release does not know AdvanceReadPositions yet.
 type olderStore struct{ desk.Store }
 
 func (s olderStore) Do(ctx context.Context, r desk.Request) (desk.Result, error) {
@@ -486,9 +486,9 @@ func TestLostChatNotice(t *testing.T) {
 	}
 }
 
-// The advice to take a chat back has waited in the stream of a phone that slept. It is corrected
-// when a colleague takes the chat.
-func TestTheAdviceAboutALostChatIsCorrected(t *testing.T) {
+// The advice to reclaim a chat is queued for a sleeping phone. It is corrected when a colleague claims
+// the chat.
+func TestLostChatAdviceIsCorrected(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana, _ := h.claimedChat()
 	h.online("ben", 0)

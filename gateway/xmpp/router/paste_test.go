@@ -57,7 +57,7 @@ func TestCommandsAfterQuickLinesRun(t *testing.T) {
 	ana.receive(bot, "Nobody is waiting.")
 }
 
-func TestOneLineBeforeACommandIsNoPastedText(t *testing.T) {
+func TestOneLineBeforeCommandIsNotAPaste(t *testing.T) {
 	h := newTestDesk(t, 1)
 	h.after = func(time.Duration) <-chan time.Time {
 		t.Error("a command waits")

@@ -12,7 +12,7 @@ import (
 	"refdesk/gateway/format/xmpp/element"
 )
 
-// subscribePEP makes a client known that wants to be told of some nodes.
+// subscribePEP announces a client that wants notifications for some PEP nodes.
 func (s *staffClient) subscribePEP(nodes ...string) {
 	s.t.Helper()
 	s.Send("<presence><c xmlns='http://jabber.org/protocol/caps' hash='sha-1' node='https://client.example' ver='" + s.JID + "'/></presence>")
@@ -32,8 +32,8 @@ func (s *staffClient) subscribePEP(nodes ...string) {
 	}
 }
 
-// expectNodeEvent reads up to an item at a node of ana's. What stood there when the client became known may
-// come twice.
+// expectNodeEvent reads up to an item of one of ana's nodes. An item that existed when the client
+// subscribed may arrive twice.
 func (s *staffClient) expectNodeEvent(node, id string) *element.Element {
 	s.t.Helper()
 	for {
@@ -56,8 +56,8 @@ func itemsOf(node string) string {
 	return "<pubsub xmlns='http://jabber.org/protocol/pubsub'><items node='" + node + "'/></pubsub>"
 }
 
-// What a client publishes is kept: bookmarks for one's other clients, old and new, and the picture
-// for colleagues, on all nodes.
+// Published items are stored on all nodes: bookmarks, in the old and new formats, for the user's other
+// clients, and the avatar for colleagues.
 func TestPEPNodes(t *testing.T) {
 	const room = "<conference xmlns='urn:xmpp:bookmarks:1' name='Tea' autojoin='true'><nick>Ana</nick></conference>"
 	const private = "<field var='pubsub#access_model'><value>whitelist</value></field><field var='pubsub#max_items'><value>max</value></field>"

@@ -196,7 +196,7 @@ func hasSignedOff(s c2s.Stream) bool {
 func (c *client) answerResent(ctx context.Context, el *element.Element, to string, num uint32) bool {
 	response := c.recordMessage(ctx, el, to, num)
 	if key, ok := c.commandKey(el, to); ok && response == "" {
-		// Handling it again could describe a different line or chat than the one that it changed.
+		// Handling it again could describe a different message or chat than the one that it changed.
 		if applied, _ := desk.Get(ctx, c.r.store, c.r.node, func(r desk.Reader) bool { return r.Applied(key) }); applied {
 			response = outcomeUnknown
 		}

@@ -28,8 +28,7 @@ func codes(el *element.Element) (out []string) {
 	return out
 }
 
-// enter brings somebody into the room of reference, and returns the texts that they find there, the
-// subject last.
+// enter joins the reference room, and returns the texts of its history, with the subject last.
 func (s *staffClient) enter(nick, history string) (said []string) {
 	s.t.Helper()
 	s.Send("<presence to='" + reference + "/" + nick + "'><x xmlns='http://jabber.org/protocol/muc'>" + history + "</x></presence>")
@@ -56,8 +55,8 @@ func (s *staffClient) sendToRoom(id, payload string) {
 	s.Send("<message type='groupchat' to='" + reference + "' id='" + id + "'>" + payload + "</message>")
 }
 
-// Colleagues on two nodes read the same in the same order, whoever comes later reads what was said,
-// and each has the public name.
+// Colleagues on two nodes see the same messages in the same order, latecomers get the history, and
+// nicks are public names.
 func TestColleaguesTalkInARoom(t *testing.T) {
 	h := newTestDesk(t, 2)
 	ana := h.online("ana", 0)
@@ -213,8 +212,7 @@ func TestRoomJoinAndLeave(t *testing.T) {
 	}
 }
 
-// What is meant for the desk, or for one colleague, is not said to all, and a room is there for its
-// members alone.
+// Commands and private messages are not broadcast, and only members can use a room.
 func TestRoomResponses(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana := h.online("ana", 0)

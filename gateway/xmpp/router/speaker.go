@@ -47,8 +47,8 @@ func (t *speakerTracker) personWrites(jid string) (afterDesk bool) {
 	return afterDesk
 }
 
-// lineText returns the text with which to deliver l from the given JID now.
-func (c *client) lineText(from string, l renderedMessage) string {
+// messageText returns the text with which to deliver l from the given JID now.
+func (c *client) messageText(from string, l renderedMessage) string {
 	if l.named != l.text && c.speakers.personWrites(from) {
 		return l.named
 	}

@@ -114,14 +114,14 @@ func (m *member) introduceTicket(ctx context.Context, e desk.Event, to recipient
 
 		newest := r.Thread(ticket, desk.PageRequest{Limit: maxIntroEntries})
 		slices.Reverse(newest.Rows)
-		transcript, err := r.TicketChatMessages(ticket.Number, historyLines)
+		transcript, err := r.TicketChatMessages(ticket.Number, maxIntroMessages)
 		if err != nil {
 			return "", err
 		}
 
 		view := m.r.console.ReadTicketView(r, m.account, ticket)
 		view.Entries = newest.Rows
-		view.Chat = m.r.transcriptLines(transcript)
+		view.Chat = m.r.transcriptMessages(transcript)
 		return console.TicketIntro(view, console.PublicNames(r)), nil
 	})
 	if text == "" {

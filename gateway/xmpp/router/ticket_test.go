@@ -46,7 +46,7 @@ func (h *testDesk) mail(from, text string) {
 	})
 }
 
-// answers counts the mails to the patron of ticket 1 that staff have sent.
+// answers counts the emails that staff have sent to the patron of ticket 1.
 func (h *testDesk) answers() (n int) {
 	h.t.Helper()
 	err := h.View(h.ctx, desk.NodeActor("n0"), func(r desk.Reader) error {
@@ -88,7 +88,7 @@ func TestNewTicketShowsQuestionOnce(t *testing.T) {
 	}
 }
 
-func TestATicketIsAContactOfItsAssignee(t *testing.T) {
+func TestTicketIsInAssigneesRoster(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana := h.online("ana", 0)
 	ben := h.online("ben", 0)
@@ -137,7 +137,7 @@ func TestATicketIsAContactOfItsAssignee(t *testing.T) {
 	}
 }
 
-func TestANumberAtTheBotOpensATicket(t *testing.T) {
+func TestNumberSentToBotOpensTicket(t *testing.T) {
 	h := newTestDesk(t, 1)
 	h.ticket()
 	ana := h.online("ana", 0)
@@ -193,7 +193,7 @@ func TestOfflineTicketEntriesHaveDelay(t *testing.T) {
 	}
 }
 
-func TestATicketIsFoundOnTheListAndInTheDomain(t *testing.T) {
+func TestTicketIsFoundInListAndDomain(t *testing.T) {
 	h := newTestDesk(t, 1)
 	h.ticket()
 	h.do(desk.StaffActor("lena", ""), &desk.AssignTicket{Ticket: 1, To: "ana"})
@@ -209,7 +209,7 @@ func TestATicketIsFoundOnTheListAndInTheDomain(t *testing.T) {
 	ana.expectPresence(t1 + "/patron")
 }
 
-func TestAnEncryptedLineIsNoDraft(t *testing.T) {
+func TestEncryptedMessageIsNotAddedToDraft(t *testing.T) {
 	h := newTestDesk(t, 1)
 	h.ticket()
 	ana := h.online("ana", 0)
@@ -227,8 +227,8 @@ func TestAnEncryptedLineIsNoDraft(t *testing.T) {
 	}
 }
 
-// TestTicketReplyIsHeldAfterNewEntry: colleagues see that ana is typing before she has sent a
-// line. What comes in until she sends her answer is shown to her, and waits for another !send.
+// TestTicketReplyIsHeldAfterNewEntry: colleagues see that ana is typing before she has sent a line.
+// Entries that arrive before she sends her reply are shown to her, and hold it until another !send.
 func TestTicketReplyIsHeldAfterNewEntry(t *testing.T) {
 	h := newTestDesk(t, 1)
 	h.ticket()
@@ -275,8 +275,8 @@ func TestTicketReplyIsHeldAfterNewEntry(t *testing.T) {
 	ana.receive(t1, `Sending "The maps are here." to ida@example.org`)
 }
 
-// TestReadingTicketIsAudited: who opens a colleague's ticket in an XMPP client stands in the audit
-// log, as after opening its page.
+// TestReadingTicketIsAudited: opening a colleague's ticket in an XMPP client is recorded in the audit
+// log, like opening its page.
 func TestReadingTicketIsAudited(t *testing.T) {
 	h := newTestDesk(t, 1)
 

@@ -12,8 +12,7 @@ import (
 	"refdesk/cluster/lib/testenv"
 )
 
-// Everything that staff type has to reach the program as it is, or the tests that drive real
-// clients test nothing.
+// Typed text must reach the program unchanged, or the tests that drive real clients are meaningless.
 func TestTerminalTypesEveryByte(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "typed")
 	term := openTerminal(t, nil, []string{"/usr/bin/tee", file})

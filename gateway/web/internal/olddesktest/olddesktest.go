@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package olddesktest provides desks with records that only earlier releases wrote. No command
-// creates such records any more, but upgraded desks still contain them.
+// Package olddesktest provides desks with records that only earlier releases wrote. No current
+// command creates such records, but upgraded desks still contain them.
 //
 // Each file in testdata is a dump of desktest's library, taken after its upgrade to feature level 16.
 // Its comments say what happened before that. The first other line is the desk's time, and the rest

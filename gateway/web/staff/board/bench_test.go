@@ -275,7 +275,7 @@ func (d *durableStore) library(size int) {
 	}
 }
 
-// connect has somebody be there with an XMPP client.
+// connect opens an XMPP session for an account.
 func (d *durableStore) connect(account string) {
 	d.Helper()
 	id := "session-of-" + account + "-0123456789"
@@ -359,7 +359,7 @@ func (noDevices) Devices(context.Context, string) ([]*desk.Device, bool, error) 
 	return nil, false, nil
 }
 
-// page opens somebody's board and waits until it has come.
+// page opens an account's board and waits until it has loaded.
 func (d *durableStore) page(address, name string) *websocket.Conn {
 	d.Helper()
 	token, hash := auth.NewToken()

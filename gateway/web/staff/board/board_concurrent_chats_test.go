@@ -18,7 +18,7 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-// busyPatron is somebody whom Ana answers in a busy hour. Each question has a word that no other has.
+// busyPatron is a patron whom Ana answers in a busy hour. Each question has a unique word.
 type busyPatron struct {
 	token, name string
 	chat        uint64

@@ -21,7 +21,7 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-// busy opens chats that are Ana's, and returns their numbers. The first one has many lines.
+// busy opens chats that are Ana's, and returns their numbers. The first one has many messages.
 func busy(v *stafftest.Live) []uint64 {
 	var chats []uint64
 	for i, name := range []string{"Mia", "Jonas", "Aisha", "Lee", "Mia"} {
@@ -43,7 +43,7 @@ func busy(v *stafftest.Live) []uint64 {
 	return chats
 }
 
-// atEnd is true when the newest line of the open chat is in sight.
+// atEnd is true when the newest message of the open chat is in sight.
 const atEnd = `$("#pane-lines li:last-child") && $("#pane-lines li:last-child").getBoundingClientRect().bottom <= $("#pane-log").getBoundingClientRect().bottom`
 
 // Outside the Chats page, the dock gives access to all five chats, counts unread ones and scrolls to
@@ -112,13 +112,13 @@ func TestBrowserZoom(t *testing.T) {
 		s.Screenshot(fmt.Sprint("letters-", size[0]))
 	}
 
-	// A long text makes the field higher, and the lines stay in sight.
+	// A long text makes the field higher, and the messages stay in sight.
 	s.Run(`$("#pane-text").value = "one\ntwo\nthree\nfour", $("#pane-text").dispatchEvent(new Event("input"))`)
 	s.WaitFor(`$("#pane-text").offsetHeight > 60 && ` + atEnd)
 
-	// Lines of one sender stand under one name, and those of one minute over one time.
+	// Consecutive messages share one sender name, and those of the same minute share one timestamp.
 	if got := s.Text(`all("#pane-lines li.patron").slice(-2).map((li) => li.querySelector(".by").offsetWidth > 1 ? "name" : "no name").join()`); got != "name,no name" {
-		t.Errorf("consecutive lines of one sender show %s, want the name only on the first", got)
+		t.Errorf("consecutive messages of one sender show %s, want the name only on the first", got)
 	}
 }
 

@@ -56,7 +56,7 @@ func TestBrowserBoardAlone(t *testing.T) {
 	s.WaitFor(`$("#pane-lines li:nth-child(2)").textContent.startsWith("You claimed this chat after")`)
 	s.WaitFor(`all("#pane-lines li.patron").length === 2 && $("#pane-typing").textContent === ""`)
 
-	// What looks like a slip is held, and shown.
+	// A probable typo is held and shown.
 	s.Say("note she was quick")
 	s.WaitFor(`!$("#held").hidden && $("#held-text").textContent === "note she was quick"`)
 
@@ -76,7 +76,7 @@ func TestBrowserBoardAlone(t *testing.T) {
 	}
 	want := []string{"patron: how do i renew a <b>book</b>?", "staff: On your account page.", "patron: Thanks!"}
 	if got := v.Transcript(1); !slices.Equal(got, want) {
-		t.Errorf("lines = %v, want %v", got, want)
+		t.Errorf("messages = %v, want %v", got, want)
 	}
 	s.Press(kb.Escape)
 	s.WaitFor(`$("#pane").hidden`)
@@ -103,7 +103,7 @@ func TestBrowserKeyboard(t *testing.T) {
 	s.Press(kb.Escape)
 	s.WaitFor(`$("#pane").hidden && document.activeElement.textContent.includes("Jo")`)
 
-	// New lines of a chat that isn't looked at are counted in its name.
+	// New messages of a chat that isn't looked at are counted in its name.
 	v.Do("ana", &desk.ClaimChat{Chat: 1})
 	s.WaitFor(`$("#list-mine .chat-row")`)
 	v.PostAsPatron("p0", 1, "more-1", "Are you there?")
@@ -140,7 +140,7 @@ func TestBrowserEnter(t *testing.T) {
 	s.Enter(chromedp.ModifierShift)
 	s.WaitFor(`all("#pane-lines .mine .tick").length === 2`)
 	if got, want := v.Transcript(n)[1:], []string{"staff: はい\n9:00", "staff: 17:00\n18:00"}; !slices.Equal(got, want) {
-		t.Errorf("sent lines = %q, want %q", got, want)
+		t.Errorf("sent messages = %q, want %q", got, want)
 	}
 }
 
@@ -185,7 +185,7 @@ func TestBrowserDock(t *testing.T) {
 	s.Press(kb.Escape)
 	s.WaitFor(`$("#pane").hidden && document.activeElement === $("#dock-chats .chip")`)
 	if got, want := v.Transcript(first)[2:4], []string{"staff: On the second floor.", "staff: And it is open until six."}; !slices.Equal(got, want) {
-		t.Errorf("sent lines = %q, want %q", got, want)
+		t.Errorf("sent messages = %q, want %q", got, want)
 	}
 	if chat := v.Chat(second); chat.State != desk.Waiting || !slices.Contains(chat.Declined, "ana") {
 		t.Errorf("the second chat is %s and declined by %v, want waiting and declined by ana", chat.State, chat.Declined)
@@ -273,7 +273,7 @@ func TestBrowserReconnects(t *testing.T) {
 	s.WaitFor(`all("#pane-lines li:not(.claimed)").length === 4 && $("#pane-title").textContent === "1 Mia"`)
 	want := []string{"patron: Hello?", "staff: first", "staff: second", "patron: Still there?"}
 	if got := v.Transcript(n); !slices.Equal(got, want) {
-		t.Errorf("lines = %v, want %v", got, want)
+		t.Errorf("messages = %v, want %v", got, want)
 	}
 
 	if got := v.SessionsOf("ana"); len(got) != 1 || got[0].Show != desk.ShowOnline {
@@ -335,7 +335,7 @@ func shift(v *stafftest.Live) []struct{ name, path, ready string } {
 }
 
 // also brings pages into another state, by name, with what to wait for: selected rows, what a fold
-// hides, mistakes, empty lists.
+// hides, validation errors, empty lists.
 var also = map[string]string{
 	"missed":           `all("main details").forEach((e) => (e.open = true))`,
 	"missed ready":     `$("details[open]")`,

@@ -15,7 +15,7 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// chatState is the state of a chat, without its lines.
+// chatState is the state of a chat, without its messages.
 type chatState struct {
 	Chat       uint64        `json:"chat"`
 	Who        string        `json:"who"`
@@ -69,7 +69,7 @@ type command struct {
 	Label string `json:"label"`
 }
 
-// chatMessage is one line of a chat.
+// chatMessage is one message of a chat.
 type chatMessage struct {
 	N        uint64    `json:"n"`
 	Seq      uint64    `json:"seq"`
@@ -78,16 +78,16 @@ type chatMessage struct {
 	By       string    `json:"by"`   // public name
 	Mine     bool      `json:"mine"`
 	Note     bool      `json:"note"`
-	ID       string    `json:"id"` // client ID, only on the user's own lines
+	ID       string    `json:"id"` // client ID, only on the user's own messages
 	Text     string    `json:"text"`
 	Redacted bool      `json:"redacted"`
-	File     *file     `json:"file,omitempty"` // the line's file, unless it was deleted
+	File     *file     `json:"file,omitempty"` // the message's file, unless it was deleted
 
 	CardMasked bool `json:"card_masked,omitempty"`
 	Removable  bool `json:"removable,omitempty"`
 }
 
-// readMessage converts a line for a page, with its file if it has one.
+// readMessage converts a message for a page, with its file if it has one.
 func (b *Board) readMessage(r desk.Reader, m *desk.ChatMessage, me string) (x chatMessage, err error) {
 	x = chatMessage{
 		N:        m.Number,
@@ -117,7 +117,7 @@ func (b *Board) readMessage(r desk.Reader, m *desk.ChatMessage, me string) (x ch
 	return x, err
 }
 
-// readMessages returns a chat's lines with numbers greater than after, limited to the newest limit.
+// readMessages returns a chat's messages with numbers greater than after, limited to the newest limit.
 func (b *Board) readMessages(r desk.Reader, number, after, limit uint64, me string) ([]chatMessage, error) {
 	chat, err := r.Chat(number)
 	if err != nil {

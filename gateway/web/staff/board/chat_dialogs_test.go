@@ -93,7 +93,7 @@ func TestBrowserTypingAfterAClose(t *testing.T) {
 
 // Text typed while a claim is pending does not go into the previously open chat. A message addressed
 // to a waiting patron is held.
-func TestBrowserTakingLeavesTheOpenChat(t *testing.T) {
+func TestBrowserClaimingLeavesTheOpenChat(t *testing.T) {
 	v := stafftest.NewLive(t, lastingSessions)
 	s, chats := startShift(t, v, "Mia")
 	sam := v.OpenChat("p2", "Sam", "Can I talk to somebody?")
@@ -154,7 +154,7 @@ func TestRefusedFormComesBack(t *testing.T) {
 
 // If the patron writes while the Close dialog is open, the chat stays open and the selected tag is
 // remembered.
-func TestBrowserLineBehindTheDialog(t *testing.T) {
+func TestBrowserMessageArrivesBehindDialog(t *testing.T) {
 	v := stafftest.NewLive(t)
 	s, chats := startShift(t, v, "Mia")
 	s.Say("On the second floor.")

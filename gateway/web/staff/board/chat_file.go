@@ -26,7 +26,7 @@ type file struct {
 // HumanSize formats the file's size for display.
 func (f *file) HumanSize() string { return wording.Size(f.Size) }
 
-// fileOf reads the file of a line, or returns nil if it was deleted.
+// fileOf reads the file of a message, or returns nil if it was deleted.
 func (b *Board) fileOf(r desk.Reader, m *desk.ChatMessage) (*file, error) {
 	f, err := r.ChatMessageFile(m.Chat, m.Number)
 	if err != nil || f.Gone() {

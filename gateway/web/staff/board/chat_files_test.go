@@ -84,7 +84,7 @@ func TestBrowserBoardFiles(t *testing.T) {
 	pick("empty.txt", "")
 	s.WaitFor(`$("#pane-lines .told.bad")`)
 
-	// The command opens the dialog: whoever types it has asked for that.
+	// Typing the command opens the dialog.
 	s.Run(`$("#pane-file").click = () => { document.body.dataset.asked = "1" }`)
 	s.Run(`$("#pane-text").focus()`)
 	s.Say("!upload")

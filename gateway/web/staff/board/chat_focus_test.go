@@ -62,7 +62,7 @@ func TestBrowserCursorStaysOutOfTheChat(t *testing.T) {
 	s.Say("On the second floor.")
 	s.WaitFor(`all("#pane-lines .mine .tick").length === 1`)
 	if got, want := v.Transcript(n)[1:], []string{"staff: On the second floor."}; !slices.Equal(got, want) {
-		t.Errorf("sent lines = %q, want %q", got, want)
+		t.Errorf("sent messages = %q, want %q", got, want)
 	}
 }
 
@@ -80,7 +80,7 @@ func TestBrowserBackForwardCache(t *testing.T) {
 }
 
 // A slow claim does not switch chats if the operator has started typing in another one.
-func TestBrowserTakenWhileWriting(t *testing.T) {
+func TestBrowserChatClaimedWhileTyping(t *testing.T) {
 	g := &gatedStore{name: "ClaimChat", came: make(chan struct{}, 1)}
 	v := stafftest.NewLive(t, func(_ *session.Config, d *staff.Deps) { g.Store = d.Store; d.Store = g })
 	mia := v.OpenChat("p1", "Mia", "Where is the map room?")

@@ -12,8 +12,8 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// maxLines is how many of a chat's lines are sent when it is opened.
-const maxLines = 500
+// maxMessages is how many of a chat's messages are sent when it is opened.
+const maxMessages = 500
 
 // followedChat is a chat that a page has open.
 type followedChat struct {
@@ -39,7 +39,7 @@ func (feed *eventFeed) follows(chat uint64) bool {
 	return feed.open[chat] != nil
 }
 
-// openChat subscribes the page to a chat and sends its state and the lines numbered above after.
+// openChat subscribes the page to a chat and sends its state and the messages numbered above after.
 func (feed *eventFeed) openChat(ctx context.Context, chat, after uint64) error {
 	// Wait for the event subscription. Otherwise anything that happens between the read below and
 	// the start of the subscription would be lost.
@@ -58,7 +58,7 @@ func (feed *eventFeed) openChat(ctx context.Context, chat, after uint64) error {
 		if err != nil {
 			return err
 		}
-		frame.Lines, err = feed.client.board.readMessages(r, chat, after, maxLines, feed.client.who.Account)
+		frame.Lines, err = feed.client.board.readMessages(r, chat, after, maxMessages, feed.client.who.Account)
 		return err
 	})
 	if err != nil {
@@ -85,7 +85,7 @@ func (feed *eventFeed) closeUnreadableChat(ctx context.Context, chat uint64, err
 	})
 }
 
-// sendWithheld resends an open chat once staff of a partner library claim it. Its lines were
+// sendWithheld resends an open chat once staff of a partner library claim it. Its messages were
 // withheld from them while it was ringing.
 func (feed *eventFeed) sendWithheld(ctx context.Context, e desk.Event) error {
 	if e.Kind != desk.ChatClaimed || e.Staff != feed.client.who.Account || !feed.follows(e.Chat) {

@@ -24,11 +24,11 @@ type chatData struct {
 	Head   *chatState
 	First  []command // the most common commands
 	More   []command // the rest of the menu
-	Lines  []chatLine
+	Lines  []messageView
 	Status string
 	Waited string
-	Got    uint64 // seq of the last line on the page
-	Left   uint64 // number of earlier lines omitted from the page
+	Got    uint64 // seq of the last message on the page
+	Left   uint64 // number of earlier messages omitted from the page
 
 	FieldsForm *formView // nil unless the user can edit custom fields
 
@@ -46,15 +46,15 @@ type chatData struct {
 	undoable   bool // the last action can still be undone
 }
 
-// chatLine is a line as the page shows it.
-type chatLine struct {
+// messageView is a message as the page shows it.
+type messageView struct {
 	chatMessage
 	Who string
 }
 
 // ChatPage handles GET /chats/{chat}: the transcript of a chat, with its commands.
 func (b *Board) ChatPage(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
-	limit := uint64(maxLines)
+	limit := uint64(maxMessages)
 	if r.URL.Query().Has("all") {
 		limit = math.MaxUint64
 	}
@@ -86,7 +86,7 @@ func (b *Board) ChatPage(w http.ResponseWriter, r *http.Request, who *session.Id
 
 		lines, err := b.readMessages(rd, n, 0, limit, who.Account)
 		for _, l := range lines {
-			c.Lines = append(c.Lines, chatLine{chatMessage: l, Who: speaker(l, c.Head)})
+			c.Lines = append(c.Lines, messageView{chatMessage: l, Who: speaker(l, c.Head)})
 			c.Got = max(c.Got, l.Seq)
 		}
 		return err
@@ -117,7 +117,7 @@ func (b *Board) ChatPage(w http.ResponseWriter, r *http.Request, who *session.Id
 	return b.Render(w, r, who, "chat", session.Page{Title: title, Section: "/search", Data: c})
 }
 
-// speaker returns the label for a line's author.
+// speaker returns the label for a message's author.
 func speaker(l chatMessage, h *chatState) string {
 	switch {
 	case l.Note && l.Mine:

@@ -54,7 +54,7 @@ func TestChatWithoutJavaScript(t *testing.T) {
 	p.AssertContains(t, http.StatusOK, "is closed", "renewals")
 	want := []string{"patron: How do I renew?", "staff: On your account page.", "note: nice one", "patron: One more thing"}
 	if diff := cmp.Diff(want, l.Transcript(n)); diff != "" {
-		t.Errorf("lines (-want +got):\n%s", diff)
+		t.Errorf("messages (-want +got):\n%s", diff)
 	}
 }
 
@@ -70,7 +70,7 @@ func TestChatFormIsIdempotent(t *testing.T) {
 	}
 
 	if diff := cmp.Diff([]string{"patron: Hello?", "staff: Once."}, l.Transcript(n)); diff != "" {
-		t.Errorf("lines (-want +got):\n%s", diff)
+		t.Errorf("messages (-want +got):\n%s", diff)
 	}
 }
 
@@ -92,7 +92,7 @@ func TestChatReadPermissions(t *testing.T) {
 	l.As("dora").Post(session.ChatURL(n)+"/say", "text", "Hello from elsewhere")
 	l.As("tia").Post(session.ChatURL(n)+"/do/note", "text", "x")
 	if len(l.Transcript(n)) != before {
-		t.Errorf("lines = %v, want %d lines", l.Transcript(n), before)
+		t.Errorf("messages = %v, want %d messages", l.Transcript(n), before)
 	}
 }
 

@@ -56,7 +56,8 @@ func TestTicketShowsItsChat(t *testing.T) {
 			t.Errorf("%q appears %d times, want once", once, c)
 		}
 	}
-	// Who answers the ticket may read the chat's lines there, though the chat is another department's.
+	// Staff who answer the ticket may read the chat's messages there, even if the chat is another
+	// department's.
 	l.Do("ana", &desk.AssignTicket{Ticket: 2, Department: "digital", To: "dora"})
 	l.As("dora").Get("/tickets/2").AssertContains(t, http.StatusOK, "Of 1921.")
 	l.Do("ana", &desk.RedactChatMessage{Chat: n, Word: "Willowmere"})

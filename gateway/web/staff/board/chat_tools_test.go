@@ -55,7 +55,7 @@ func TestBrowserAnswers(t *testing.T) {
 	s.Click("#list-waiting .chat-row")
 	s.WaitFor(`$("#pane-title").textContent.includes("Jo") && $("#answers").hidden && $("#answers-open").getAttribute("aria-expanded") === "false"`)
 	if got, want := v.Transcript(n)[1:], []string{"staff: On your account page, under Loans. Shall I do it?"}; !slices.Equal(got, want) {
-		t.Errorf("sent lines = %q, want %q", got, want)
+		t.Errorf("sent messages = %q, want %q", got, want)
 	}
 }
 
@@ -164,11 +164,11 @@ func TestBrowserPatron(t *testing.T) {
 	}
 
 	if got := v.Transcript(n); !slices.Contains(got, "note: Library card: 0042") {
-		t.Errorf("lines = %q, want a note with the library card", got)
+		t.Errorf("messages = %q, want a note with the library card", got)
 	}
 }
 
-// codes mails nothing, and has a code that everybody knows.
+// codes sends no email, and uses a fixed code.
 type codes struct{ store desk.Store }
 
 func (c codes) SendCode(ctx context.Context, actor desk.Actor, number uint64) (desk.Result, error) {

@@ -79,8 +79,8 @@ func answerInNoteWarning(r desk.Reader, number uint64, me string) string {
 	return name + " can't see your notes, and has had no reply to “" + excerpt(message) + "”"
 }
 
-// messagesSinceReply returns the lines after staff last wrote to the patron, newest first. It ignores
-// removed lines.
+// messagesSinceReply returns the messages after staff last wrote to the patron, newest first. It ignores
+// removed messages.
 func messagesSinceReply(r desk.Reader, chat *desk.Chat) (messages []*desk.ChatMessage) {
 	for n := chat.MessageCount; n > 0; n-- {
 		m, err := r.ChatMessage(chat.Number, n)

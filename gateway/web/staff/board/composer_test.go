@@ -401,7 +401,7 @@ func TestBrowserCursorWaitsOutsideReplyWhileDialogLoads(t *testing.T) {
 	c.selectField(true)
 }
 
-func TestBrowserSecondLineToColleagueMissesPatron(t *testing.T) {
+func TestBrowserSecondMessageToColleagueIsNotSentToPatron(t *testing.T) {
 	c := openComposer(t, "ana")
 	c.v.Do("ben", &desk.SendDirectMessage{To: "ana", Body: "Lunch?"})
 	c.WaitFor(replyFocused + ` && !$("#latest-reply").hidden`)

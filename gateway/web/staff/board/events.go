@@ -24,7 +24,7 @@ const (
 	maxReplayedEvents = 2000 // events replayed after a reconnect; beyond this the page resets
 )
 
-// A user gets no events for colleagues' duty states or the lines in their chats, so the board polls
+// A user gets no events for colleagues' duty states or the messages in their chats, so the board polls
 // for both. The interval grows by othersPollInterval for every othersPerInterval such chats.
 const (
 	othersPollInterval = 2 * time.Second

@@ -140,7 +140,7 @@ func (feed *eventFeed) inAudience(e desk.Event) bool {
 	return slices.Contains(e.Audience.Staff, feed.client.who.Account)
 }
 
-// sendChatMessage sends a new or redacted line if the user participates in the chat or has it open.
+// sendChatMessage sends a new or redacted message if the user participates in the chat or has it open.
 func (feed *eventFeed) sendChatMessage(ctx context.Context, e desk.Event) error {
 	if !feed.inAudience(e) && !feed.follows(e.Chat) {
 		return nil

@@ -21,11 +21,11 @@ type clientFrame struct {
 	Recall  []uint64            `json:"recall"`  // hello: seqs of the notifications in the tab's bell that do not wait
 	Rows    int64               `json:"rows"`    // hello, older: read rows of each kind that the bell should list
 	Epoch   uint64              `json:"epoch"`   // hello
-	After   uint64              `json:"after"`   // hello: last seq received; open: last line number received
+	After   uint64              `json:"after"`   // hello: last seq received; open: last message number received
 	Show    string              `json:"show"`    // online, away or off; in hello, the page's last known value
 	Chat    uint64              `json:"chat"`    // 0 if not specific to a chat
 	To      string              `json:"to"`      // tell, mark: a colleague's account
-	Text    string              `json:"text"`    // say, tell; used: the name of a canned reply
+	Text    string              `json:"text"`    // say, tell; used: the name of a saved reply
 	Command string              `json:"command"` // run, form
 	Values  map[string][]string `json:"values"`  // run
 	Seq     uint64              `json:"seq"`     // got: last seq displayed in Chat; moved: last seq received; mark: last seq read

@@ -13,7 +13,7 @@ import (
 // quote the message after the desk has deleted it.
 type heldText struct {
 	Chat    uint64    `json:"chat"`
-	ID      string    `json:"id"` // of the line that sending it creates; may be empty
+	ID      string    `json:"id"` // of the message that sending it creates; may be empty
 	Text    string    `json:"text"`
 	At      desk.Time `json:"at"`
 	Expires desk.Time `json:"expires"`

@@ -353,7 +353,7 @@ func readEntry(r desk.Reader, chat *desk.Chat, d *desk.Department) (*entry, erro
 		e.own = &own
 
 		// The words of a patron in danger stay next to the warning.
-		last := lastLine(r, chat, isMessage)
+		last := lastMatchingMessage(r, chat, isMessage)
 		if last != nil && last.From == desk.FromStaff && last.By == chat.Owner && !own.Danger {
 			replied := own
 			replied.Text = "You: " + excerpt(last)
@@ -373,19 +373,19 @@ func readEntry(r desk.Reader, chat *desk.Chat, d *desk.Department) (*entry, erro
 	return e, nil
 }
 
-// lastPatronMessage returns the patron's latest line that has not been removed, or nil if there is no
+// lastPatronMessage returns the patron's latest message that has not been removed, or nil if there is no
 // recent one. Rows show it as a reminder of what the patron wants.
 func lastPatronMessage(r desk.Reader, chat *desk.Chat) *desk.ChatMessage {
-	return lastLine(r, chat, func(m *desk.ChatMessage) bool { return m.From == desk.FromPatron })
+	return lastMatchingMessage(r, chat, func(m *desk.ChatMessage) bool { return m.From == desk.FromPatron })
 }
 
-// isMessage reports whether the patron and staff exchanged a line.
+// isMessage reports whether the patron and staff exchanged a message.
 func isMessage(m *desk.ChatMessage) bool {
 	return m.From != desk.FromSystem && m.Kind != desk.NoteMessage
 }
 
-// lastLine returns the latest recent line that matches and has not been removed, or nil.
-func lastLine(r desk.Reader, chat *desk.Chat, match func(*desk.ChatMessage) bool) *desk.ChatMessage {
+// lastMatchingMessage returns the latest recent message that matches and has not been removed, or nil.
+func lastMatchingMessage(r desk.Reader, chat *desk.Chat, match func(*desk.ChatMessage) bool) *desk.ChatMessage {
 	const maxLookback = 30
 	for n := chat.MessageCount; n > chat.MessageCount-min(chat.MessageCount, maxLookback); n-- {
 		if m := session.OrNil(r.ChatMessage(chat.Number, n)); m == nil || (match(m) && !m.Removed()) {
@@ -395,7 +395,7 @@ func lastLine(r desk.Reader, chat *desk.Chat, match func(*desk.ChatMessage) bool
 	return nil
 }
 
-// excerpt returns the beginning of a line, or "" if it was removed.
+// excerpt returns the beginning of a message, or "" if it was removed.
 func excerpt(m *desk.ChatMessage) string {
 	if m == nil {
 		return ""

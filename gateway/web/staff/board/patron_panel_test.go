@@ -65,7 +65,7 @@ func TestPatronBesideTheChat(t *testing.T) {
 		t.Error("an unverified transcript lists the address's history")
 	}
 
-	// Answered mails verify the address of both tickets.
+	// Answered emails verify the address of both tickets.
 	k := l.Do("ana", &desk.OpenTicket{Chat: n}).Ticket
 	for i, ticket := range []uint64{old, k} {
 		l.Do("", &desk.IngestMail{

@@ -61,7 +61,7 @@ func TestBrowserSavedReplies(t *testing.T) {
 	s.Enter()
 	s.WaitFor(`all("#pane-lines .mine .tick").length === 1`)
 	if got := v.Transcript(result.Chat); !slices.Contains(got, "staff: Buenos días, soy Ana.") {
-		t.Errorf("lines = %q, want the Spanish reply", got)
+		t.Errorf("messages = %q, want the Spanish reply", got)
 	}
 
 	v.Eventually("the use is counted", func() bool {

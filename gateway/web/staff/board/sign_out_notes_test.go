@@ -93,7 +93,7 @@ func TestRefusedEndShiftKeepsNotes(t *testing.T) {
 		ana.Post("/sign-out/chats", "key", key, "note-"+field, "Shelf 4", field, "to:nobody").AssertContains(t, http.StatusConflict, "Your notes were saved")
 	}
 	if got, want := l.Transcript(n)[1:], []string{"note: Shelf 4"}; !slices.Equal(got, want) {
-		t.Errorf("lines = %q, want %q", got, want)
+		t.Errorf("messages = %q, want %q", got, want)
 	}
 }
 

@@ -28,7 +28,7 @@ func TestSignOutWithChats(t *testing.T) {
 	}
 	l.Do("ana", &desk.SetContact{Chat: two, Email: "jo@example.org"})
 
-	// In another browser she is still there for them by her chat program.
+	// In another browser she is still there for them by her XMPP client.
 	ana.PostAndFollow("/sign-out").AssertContains(t, http.StatusOK, "You keep your 3 chats")
 	l.DoAsAdmin(&desk.CloseSession{ID: desktest.SessionID("ana")})
 

@@ -53,7 +53,7 @@ func TestBoardAlone(t *testing.T) {
 	chat := ana.WaitFor("chat", stafftest.Has("chat", float64(n)))
 	h := chat["head"].(stafftest.Object)
 	if h["writable"] != true || len(chat["lines"].([]any)) != 1 {
-		t.Errorf("chat = %v, want it writable with one line", chat)
+		t.Errorf("chat = %v, want it writable with one message", chat)
 	}
 	v.PostAsPatron("p1", n, "l2", "It is due today.")
 	ana.WaitFor("line", func(f stafftest.Object) bool {
@@ -61,7 +61,7 @@ func TestBoardAlone(t *testing.T) {
 	})
 	ana.Send(stafftest.Object{"type": "say", "id": "say-00001", "chat": n, "text": "On your account page."})
 	if a := ana.Answer("say-00001"); a["posted"] != true || a["line"] != 3.0 {
-		t.Errorf("answer = %v, want it posted as line 3", a)
+		t.Errorf("answer = %v, want it posted as message 3", a)
 	}
 	ana.WaitFor("line", func(f stafftest.Object) bool {
 		l := f["line"].(stafftest.Object)
@@ -81,12 +81,12 @@ func TestBoardAlone(t *testing.T) {
 	}
 	want := []string{"patron: how do i renew a book?", "patron: It is due today.", "staff: On your account page."}
 	if diff := cmp.Diff(want, v.Transcript(n)); diff != "" {
-		t.Errorf("lines (-want +got):\n%s", diff)
+		t.Errorf("messages (-want +got):\n%s", diff)
 	}
 }
 
 // When two operators claim a chat concurrently, one wins and the other is told who did.
-func TestTwoRaceForAClaim(t *testing.T) {
+func TestConcurrentClaimsHaveOneWinner(t *testing.T) {
 	v := stafftest.NewLive(t)
 	boards := map[string]*stafftest.BoardClient{
 		"ana": v.OpenBoard(v.Session("ana"), stafftest.Object{"show": "online"}), "lena": v.OpenBoard(v.Session("lena"), stafftest.Object{"show": "online"}),
@@ -158,7 +158,7 @@ func TestResumeAfterDisconnect(t *testing.T) {
 		}
 	}
 	if diff := cmp.Diff([]string{"during the cut", "and once more"}, got); diff != "" {
-		t.Errorf("lines (-want +got):\n%s", diff)
+		t.Errorf("messages (-want +got):\n%s", diff)
 	}
 	if all := v.SessionsOf("ana"); len(all) != 1 || all[0].ID != session {
 		t.Errorf("sessions after resuming = %v, want only the original one", all)
@@ -223,13 +223,13 @@ func TestSocketRequestsAreIdempotent(t *testing.T) {
 
 		b.Send(stafftest.Object{"type": "say", "id": "say-00001", "chat": n, "text": "Once."})
 		if a := b.Answer("say-00001"); a["posted"] != true || a["line"] != 2.0 {
-			t.Errorf("answer %d = %v, want it posted as line 2", i, a)
+			t.Errorf("answer %d = %v, want it posted as message 2", i, a)
 		}
 		_ = b.Conn.CloseNow()
 	}
 
 	if diff := cmp.Diff([]string{"patron: Hello?", "staff: Once."}, v.Transcript(n)); diff != "" {
-		t.Errorf("lines (-want +got):\n%s", diff)
+		t.Errorf("messages (-want +got):\n%s", diff)
 	}
 }
 
@@ -260,10 +260,10 @@ func TestMistypedCommandsAreNotPosted(t *testing.T) {
 		t.Errorf("answer = %v, want a note", a)
 	}
 	if diff := cmp.Diff([]string{"patron: Hello?", "note: she is on her way"}, v.Transcript(n)); diff != "" {
-		t.Errorf("lines (-want +got):\n%s", diff)
+		t.Errorf("messages (-want +got):\n%s", diff)
 	}
 
-	// What was held is shown with the chat, and can still be sent.
+	// Held text is shown with the chat, and can still be sent.
 	say("slip-0009", "!colse")
 	b.WaitFor("head", func(f stafftest.Object) bool { return f["head"].(stafftest.Object)["held"] == "!colse" })
 	b.Send(stafftest.Object{"type": "run", "id": "send-0001", "chat": n, "command": "send", "values": stafftest.Object{}})
@@ -286,7 +286,7 @@ func TestCloseRequiresNewestMessage(t *testing.T) {
 	v.PostAsPatron("p1", n, "l3", "Wait, one more thing")
 	b.Send(stafftest.Object{"type": "run", "id": "close-0001", "chat": n, "command": "close", "values": stafftest.Object{"tags": []string{"printing"}}})
 	if a := b.Answer("close-0001"); a["refused"] != "newer-line" || !strings.Contains(fmt.Sprint(a["text"]), "one more thing") {
-		t.Errorf("close = %v, want a newer-line refusal quoting the line", a)
+		t.Errorf("close = %v, want a newer-message refusal quoting the message", a)
 	}
 
 	line := b.WaitFor("line", func(f stafftest.Object) bool { return f["line"].(stafftest.Object)["text"] == "Wait, one more thing" })
@@ -354,7 +354,7 @@ func TestShowMakesAvailable(t *testing.T) {
 }
 
 // Two pages of one user share a session and its availability.
-func TestTwoPagesOfOnePerson(t *testing.T) {
+func TestTwoPagesOfOneAccount(t *testing.T) {
 	v := stafftest.NewLive(t)
 	board := v.OpenBoard(v.Session("ana"), stafftest.Object{"show": "online"})
 	board.WaitFor("ready")
@@ -556,7 +556,7 @@ func TestBadFrames(t *testing.T) {
 		t.Errorf("close code for an oversized frame = %v, want message too big", got)
 	}
 	if diff := cmp.Diff([]string{"patron: Hello?"}, v.Transcript(n)); diff != "" {
-		t.Errorf("lines (-want +got):\n%s", diff)
+		t.Errorf("messages (-want +got):\n%s", diff)
 	}
 }
 
@@ -597,7 +597,7 @@ func TestNoAnswerBeforeTheCommit(t *testing.T) {
 
 	close(g.gate)
 	if a := b.Answer("say-00001"); a["posted"] != true || len(v.Transcript(n)) != 2 {
-		t.Errorf("response after the commit = %v, want the line posted once", a)
+		t.Errorf("response after the commit = %v, want the message posted once", a)
 	}
 }
 

@@ -16,7 +16,7 @@ import (
 
 func lastingSessions(_ *session.Config, d *staff.Deps) { d.Board.SessionGrace = time.Minute }
 
-func TestTicketShowsNewerLinesBelowTheAnswer(t *testing.T) {
+func TestTicketShowsNewerChatMessagesBelowReply(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	chat := l.OpenChat("p1", "Mia", "How do I renew?")
 	l.Do("ana", &desk.ClaimChat{Chat: chat})
@@ -37,7 +37,7 @@ func TestTicketShowsNewerLinesBelowTheAnswer(t *testing.T) {
 	p := ana.Get(stafftest.TicketURL(n))
 	p.InOrder(t, "How do I renew?", "In your account.", "in chat #1", "It says blocked.", "What now?")
 	if strings.Count(p.Text(), "It says blocked.") != 1 {
-		t.Errorf("the line does not appear exactly once:\n%s", p.Text())
+		t.Errorf("the message does not appear exactly once:\n%s", p.Text())
 	}
 }
 

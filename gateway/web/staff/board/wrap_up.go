@@ -73,7 +73,7 @@ func (b *Board) offersWrapUp(ctx context.Context, actor desk.Actor, number uint6
 // hasReply reports whether staff have written to the patron. Replies from before a chat last ended do
 // not count.
 func hasReply(rd desk.Reader, chat *desk.Chat) bool {
-	reply := lastLine(rd, chat, func(m *desk.ChatMessage) bool { return m.From == desk.FromStaff && isMessage(m) })
+	reply := lastMatchingMessage(rd, chat, func(m *desk.ChatMessage) bool { return m.From == desk.FromStaff && isMessage(m) })
 	return reply != nil && reply.At >= max(chat.MissedAt, chat.ClosedAt)
 }
 
@@ -106,7 +106,7 @@ func (b *Board) readWrapUp(rd desk.Reader, chat *desk.Chat) wrapUpRow {
 
 // lastMessage returns a chat's last message with its author, or "" if that is the question.
 func lastMessage(rd desk.Reader, chat *desk.Chat) string {
-	last := lastLine(rd, chat, isMessage)
+	last := lastMatchingMessage(rd, chat, isMessage)
 	switch {
 	case last == nil || last.Number == 1:
 		return ""

@@ -97,7 +97,7 @@ func TestLinkAccounts(t *testing.T) {
 		t.Errorf("OIDC session after unlinking: status = %d, want 303", p.Status)
 	}
 
-	// Whoever signs out on the way joins nothing.
+	// Signing out during the flow cancels the linking.
 	form = u.authenticate(rosa, rosa.Get(session.JoinPath))
 	u.DoAsAdmin(&desk.Expire{})
 	if err := u.Store.Advance(11 * time.Minute); err != nil {

@@ -9,7 +9,7 @@ import (
 )
 
 // browserCookie holds the accounts that have signed in with this browser before
-// (account.RememberBrowser). It outlives the sessions.
+// (auth.RememberBrowser). It outlives the sessions.
 const (
 	browserCookie    = "refdesk-browser"
 	browserCookieTTL = 180 * 24 * time.Hour
@@ -17,7 +17,7 @@ const (
 
 func (s *Service) browser(r *http.Request) string { return s.cookie(r, browserCookie) }
 
-// setBrowserCookie stores a value returned by account.RememberBrowser or RememberCode.
+// setBrowserCookie stores a value returned by auth.RememberBrowser or RememberCode.
 func (s *Service) setBrowserCookie(w http.ResponseWriter, r *http.Request, cookie string) {
 	s.setCookie(w, r, browserCookie, cookie, int(browserCookieTTL/time.Second))
 }

@@ -181,13 +181,13 @@ func TestOIDCReauthentication(t *testing.T) {
 	anew(v.Get("/second-step")).AssertContains(t, http.StatusOK, "Code from your app")
 	v.Post("/second-step/off").AssertContains(t, http.StatusUnprocessableEntity, "a code from your app, too")
 
-	// Somebody's own account at the provider proves nothing in a colleague's browser.
+	// Another user's account at the provider does not reauthenticate a colleague's session.
 	v = u.As("ana")
 	v.Get(u.authenticate(v, v.Get(session.ReauthPath+"?next=%2Fdevices")).Location()).AssertContains(t, http.StatusOK, "isn’t linked to your account")
 }
 
 // A password reset revokes XMPP client passwords, and lists those clients before and afterwards.
-func TestNewPasswordByLink(t *testing.T) {
+func TestPasswordResetLink(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	ana := l.As("ana")
 	secret := regexp.MustCompile(`(?:[a-z2-9]{4}-){3}[a-z2-9]{4}`).FindString(ana.Post("/devices", "client", "gajim").Text())
@@ -204,7 +204,7 @@ func TestNewPasswordByLink(t *testing.T) {
 
 // The "That wasn't me" link is hidden in the outbox and changes nothing on GET. Submitting it revokes
 // sessions and passwords, and works once.
-func TestThatWasNotMe(t *testing.T) {
+func TestDisownSignIn(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	thief := l.As("rosa")
 	secret := regexp.MustCompile(`(?:[a-z2-9]{4}-){3}[a-z2-9]{4}`).FindString(thief.Post("/devices", "client", "gajim").Text())

@@ -120,7 +120,7 @@ func (s *Service) Setting(ctx context.Context, name string) (string, error) {
 	return desk.Get(ctx, s, s.Node(), func(rd desk.Reader) string { return rd.Setting(name) })
 }
 
-// Manager returns a adminops.Manager that acts as actor. The idempotency key may be zero.
+// Manager returns an adminops.Manager that acts as actor. The idempotency key may be zero.
 func (s *Service) Manager(actor desk.Actor, key desk.IdempotencyKey) adminops.Manager {
 	key = cmp.Or(key, desk.IdempotencyKey{Kind: desk.KeyWeb, Principal: "page"})
 	return adminops.Manager{

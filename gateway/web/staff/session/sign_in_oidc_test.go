@@ -59,8 +59,8 @@ func TestProvider(t *testing.T) {
 	l.DoAsAdmin(&desk.DisableStaff{Account: "test-user2"})
 	v.Get(back(v)).AssertContains(t, http.StatusUnprocessableEntity, "is disabled")
 
-	// Somebody who calls themselves as a colleague is called doesn't get the colleague's account. A
-	// link joins nobody to whoever is signed in.
+	// A user with the same username at the provider does not get the colleague's account, and a URL
+	// cannot link an identity to the signed-in user.
 	second := func(v *stafftest.Visitor) stafftest.Page {
 		p := v.Get("/sign-in/provider?next=%2Fdevices")
 		return v.Get(session.CallbackPath + "?" + signontest.SignIn(t, p.Location(), callback, "test-user@127.0.0.1", signontest.Password).Encode())

@@ -61,7 +61,7 @@ func (s *Service) SignInPage(w http.ResponseWriter, r *http.Request, who *Identi
 	return s.showSignIn(w, r, signInData{Next: next}, nil)
 }
 
-// WaitLinkPath is the prefix of links that bypass sign-in throttling (account.NewWaitLink).
+// WaitLinkPath is the prefix of links that bypass sign-in throttling (auth.NewWaitLink).
 const WaitLinkPath = "/link/sign-in/"
 
 // SignInByLink handles GET /link/sign-in/{token}, which shows the sign-in form for such a link.

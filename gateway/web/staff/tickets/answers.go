@@ -18,7 +18,7 @@ import (
 // suggestion is the JSON form of a suggested answer.
 type suggestion struct {
 	Kind  desk.SuggestedAnswerSource `json:"kind"`
-	Title string                     `json:"title"` // the question that it answers, or the name of a canned reply
+	Title string                     `json:"title"` // the question that it answers, or the name of a saved reply
 	Text  string                     `json:"text"`
 	From  string                     `json:"from"` // who answered, and when: "Ana, March 2026"
 	At    string                     `json:"at"`   // RFC 3339

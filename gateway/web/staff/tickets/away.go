@@ -37,7 +37,7 @@ type awayData struct {
 	MorePeople bool // Deputies is truncated, so the form also has a text field
 
 	For        *desk.Staff // the colleague whom the form is for; nil if it is the user's own
-	Colleagues []awayRow   // those whose absence the user may set
+	Colleagues []awayRow   // those whose out-of-office dates the user may set
 }
 
 // awayRow is a colleague in the list below the out-of-office form.
@@ -52,8 +52,8 @@ func (p *Pages) AwayPage(w http.ResponseWriter, r *http.Request, who *session.Id
 	return p.showAway(w, r, who, nil)
 }
 
-// absentee returns the staff member whose absence the request is about.
-func (p *Pages) absentee(r *http.Request, who *session.Identity) (*desk.Staff, error) {
+// absentee returns the staff member whose out-of-office dates the request is about.
+func (p *Pages) outOfOfficeMember(r *http.Request, who *session.Identity) (*desk.Staff, error) {
 	return desk.Read(r.Context(), p.Store, who.Actor, func(rd desk.Reader) (*desk.Staff, error) {
 		member, err := rd.StaffMember(cmp.Or(r.URL.Query().Get("for"), who.Account))
 		if err == nil && !rd.MaySetOutOfOffice(member) {
@@ -64,7 +64,7 @@ func (p *Pages) absentee(r *http.Request, who *session.Identity) (*desk.Staff, e
 }
 
 func (p *Pages) showAway(w http.ResponseWriter, r *http.Request, who *session.Identity, formErr error) error {
-	member, err := p.absentee(r, who)
+	member, err := p.outOfOfficeMember(r, who)
 	if err != nil {
 		return err
 	}
@@ -77,13 +77,13 @@ func (p *Pages) showAway(w http.ResponseWriter, r *http.Request, who *session.Id
 	}
 
 	return p.Show(w, r, who, "away", page, func(rd desk.Reader) error {
-		absence := rd.OutOfOffice(member.Account, p.Now())
+		outOfOffice := rd.OutOfOffice(member.Account, p.Now())
 		data.Tomorrow = p.tomorrow(rd, "")
-		data.Away = p.formatDate(rd, absence.Until, longDateLayout)
-		data.Back = p.formatDate(rd, absence.Until, time.DateOnly)
+		data.Away = p.formatDate(rd, outOfOffice.Until, longDateLayout)
+		data.Back = p.formatDate(rd, outOfOffice.Until, time.DateOnly)
 		if formErr != nil {
 			data.Back = r.PostFormValue("date")
-			absence.Deputy = r.PostFormValue("deputy")
+			outOfOffice.Deputy = r.PostFormValue("deputy")
 		}
 
 		department := ""
@@ -91,9 +91,9 @@ func (p *Pages) showAway(w http.ResponseWriter, r *http.Request, who *session.Id
 			department = member.Departments[0]
 		}
 
-		staff := p.WithOutOfOffice(rd, session.ReadColleagues(rd, department, desk.RoleOperator, absence.Deputy))
+		staff := p.WithOutOfOffice(rd, session.ReadColleagues(rd, department, desk.RoleOperator, outOfOffice.Deputy))
 		data.MorePeople = staff.More
-		data.Deputies = staff.Only(func(m *desk.Staff) bool { return m.Account != member.Account }).Choices(absence.Deputy)
+		data.Deputies = staff.Only(func(m *desk.Staff) bool { return m.Account != member.Account }).Choices(outOfOffice.Deputy)
 		if data.For == nil && who.Role >= desk.RoleLead {
 			data.Colleagues = p.readColleaguesOutOfOffice(rd, who)
 		}
@@ -101,17 +101,18 @@ func (p *Pages) showAway(w http.ResponseWriter, r *http.Request, who *session.Id
 	})
 }
 
-// readColleaguesOutOfOffice lists the colleagues whose absence the user may set, sorted by name.
+// readColleaguesOutOfOffice lists the colleagues whose out-of-office dates the user may set, sorted by
+// name.
 func (p *Pages) readColleaguesOutOfOffice(rd desk.Reader, who *session.Identity) (rows []awayRow) {
 	for _, member := range rd.StaffList() {
 		if member.Account == who.Account || !rd.MaySetOutOfOffice(member) {
 			continue
 		}
 
-		absence := rd.OutOfOffice(member.Account, p.Now())
-		row := awayRow{Staff: member, Away: p.formatDate(rd, absence.Until, longDateLayout)}
-		if absence.Deputy != "" {
-			row.Deputy = session.StaffName(rd, absence.Deputy)
+		outOfOffice := rd.OutOfOffice(member.Account, p.Now())
+		row := awayRow{Staff: member, Away: p.formatDate(rd, outOfOffice.Until, longDateLayout)}
+		if outOfOffice.Deputy != "" {
+			row.Deputy = session.StaffName(rd, outOfOffice.Deputy)
 		}
 		rows = append(rows, row)
 	}
@@ -123,7 +124,7 @@ func (p *Pages) readColleaguesOutOfOffice(rd desk.Reader, who *session.Identity)
 // SetAway handles POST /away?for=ACCOUNT, which sets the return date and deputy of the user or a colleague.
 func (p *Pages) SetAway(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	const wrongDay = "Choose a date between tomorrow and a year from now."
-	member, err := p.absentee(r, who)
+	member, err := p.outOfOfficeMember(r, who)
 	if err != nil {
 		return err
 	}

@@ -14,7 +14,7 @@ import (
 	"refdesk/gateway/web/staff/internal/stafftest"
 )
 
-func TestAssigningToAnAbsentColleagueSaysWhereTheTicketsAre(t *testing.T) {
+func TestAssigningToOutOfOfficeColleagueSaysWhoHasTheTickets(t *testing.T) {
 	for deputy, where := range map[string]string{"": "unassigned.", "ben": "with the deputy, Ben Okoro."} {
 		l := stafftest.NewLibrary(t)
 		lena := l.As("lena")
@@ -59,7 +59,7 @@ func TestPickersSayWhoIsAway(t *testing.T) {
 	}
 }
 
-func TestAbsenceShowsOnTheChatsPageAndTheRota(t *testing.T) {
+func TestOutOfOfficeShowsOnChatsPageAndRota(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	everyDay := desk.Shift{Staff: "ana", Days: 127, Every: 1, From: 9 * 60, To: 17 * 60}
 	l.DoAsAdmin(&desk.SetRota{Department: "reference", Shifts: []desk.Shift{everyDay}})

@@ -20,7 +20,7 @@ import (
 	"refdesk/gateway/web/staff/tickets"
 )
 
-// pictured is a mail with a picture between two sentences.
+// pictured is an email with a picture between two sentences.
 type pictured struct{ fakeOriginals }
 
 func (pictured) Read(_ context.Context, _ string, picture func(int) string) ([]tickets.MailView, error) {

@@ -89,7 +89,7 @@ func (x *entryView) pictureURL(i int) string {
 }
 
 // Content returns a chat message with its URLs as links.
-func (l transcriptLine) Content() template.HTML {
+func (l transcriptMessage) Content() template.HTML {
 	return template.HTML(locale.MessageHTML(l.Text, false, nil)) //nolint:gosec // MessageHTML escapes the text
 }
 

@@ -272,7 +272,8 @@ func (p *Pages) ContactPatron(w http.ResponseWriter, r *http.Request, who *sessi
 	return p.Done(w, r, afterSend(ticketURL(result.Ticket)), message)
 }
 
-// WrongPerson handles POST /tickets/{ticket}/wrong-person, for a look-up email that went to a namesake.
+// WrongPerson handles POST /tickets/{ticket}/wrong-person, for a look-up email that went to someone of
+// the same name.
 func (p *Pages) WrongPerson(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
 	chat, _ := form.Number(r.PostFormValue("chat"), 1<<53)
 	_, message, err := p.ops(r, who).MarkWrongPerson(r.Context(), n, chat)

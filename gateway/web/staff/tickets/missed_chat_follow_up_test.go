@@ -145,7 +145,7 @@ func TestBrowserHoldingReplyAndTypedEmail(t *testing.T) {
 	s.Click("#typed-emails button")
 	s.WaitFor(`$("#typed-emails").hidden`)
 	if got := v.Chat(n); got.Email != "mia@uni.example" || got.MessageCount != 2 || got.Answered {
-		t.Errorf("got email %q, %d lines, answered %v; want mia@uni.example, 2, false", got.Email, got.MessageCount, got.Answered)
+		t.Errorf("got email %q, %d messages, answered %v; want mia@uni.example, 2, false", got.Email, got.MessageCount, got.Answered)
 	}
 
 	s.Click(`#dock-show label:has([value="off"])`)

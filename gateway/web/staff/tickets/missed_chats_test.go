@@ -40,7 +40,7 @@ func TestMissedChats(t *testing.T) {
 	ana.PostAndFollow(fmt.Sprintf("/missed/%d/dismiss", three), "why", "  ").AssertContains(t, http.StatusOK, "please give a reason")
 	ana.PostAndFollow(fmt.Sprintf("/missed/%d/dismiss", three), "why", "a test of ours").AssertContains(t, http.StatusOK, "is dismissed")
 	if got := l.Transcript(three); got[len(got)-1] != "note: a test of ours" {
-		t.Errorf("lines = %v, want the reason as the last note", got)
+		t.Errorf("messages = %v, want the reason as the last note", got)
 	}
 	p = ana.Get("/missed")
 	p.AssertContains(t, http.StatusOK, "!!!", "claimed by Ana", "unanswered ticket") // no reply has reached these two

@@ -22,7 +22,7 @@ type Replier interface {
 	Reply(ctx context.Context, mailID uint64, text string) error
 }
 
-// mailRow is one line of the outbox.
+// mailRow is one row of the outbox.
 type mailRow struct {
 	*desk.MailOut
 	Subject string

@@ -21,7 +21,7 @@ type patronView struct {
 	Email     string       `json:"email"`
 	Verified  bool         `json:"verified"`
 	Card      string       `json:"card"`
-	CardField string       `json:"card_field"`       // closing field that stores Card; "" to use a note
+	CardField string       `json:"card_field"`       // custom field that stores Card; "" to use a note
 	Past      []pastView   `json:"past"`             // newest first; empty unless Verified
 	Before    bool         `json:"before"`           // the unverified address has earlier conversations
 	Search    string       `json:"search,omitempty"` // see console.PatronSearch
@@ -97,9 +97,9 @@ func (p *Pages) readPatron(rd desk.Reader, who *session.Identity, number uint64,
 	view.Name = chat.Name
 	view.Email = chat.Email
 	view.foreign = chat.ForeignTo(who.Account)
-	closing := readDepartment(rd, chat.Department).Fields
-	if i := slices.IndexFunc(closing, isCardField); i >= 0 {
-		view.CardField = closing[i].Name
+	fields := readDepartment(rd, chat.Department).Fields
+	if i := slices.IndexFunc(fields, isCardField); i >= 0 {
+		view.CardField = fields[i].Name
 	}
 
 	for _, f := range chat.Fields {
@@ -130,7 +130,7 @@ func (p *Pages) pastView(e console.PastConversation, zone *time.Location) pastVi
 	}
 }
 
-// isCardField reports whether a closing field appears to hold a library card number.
+// isCardField reports whether a custom field appears to hold a library card number.
 func isCardField(f desk.CustomField) bool {
 	return slices.ContainsFunc([]string{f.Name, f.Label}, func(s string) bool {
 		s = strings.ToLower(s)

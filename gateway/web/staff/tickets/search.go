@@ -142,13 +142,13 @@ func (p *Pages) find(ctx context.Context, actor desk.Actor, data *searchData, re
 		opts.Questions = questionsOnAllTab
 	}
 
-	finder := p.deps.Searcher
-	ctx = finder.ForRequest(ctx)
+	searcher := p.deps.Searcher
+	ctx = searcher.ForRequest(ctx)
 	if params.scope() == scopeFAQs {
-		data.Found, err = finder.Count(ctx, actor, "", params["q"])
+		data.Found, err = searcher.Count(ctx, actor, "", params["q"])
 	} else {
 		opts.Scope = params.scope()
-		data.Found, err = finder.Search(ctx, actor, params.query(), opts)
+		data.Found, err = searcher.Search(ctx, actor, params.query(), opts)
 	}
 	if err != nil {
 		return err
@@ -180,15 +180,15 @@ func (p *Pages) find(ctx context.Context, actor desk.Actor, data *searchData, re
 		data.Next = params.with("after", data.Found.Next).with("skipped", strconv.FormatUint(last, 10)).url()
 	}
 
-	if err := data.widenFacets(ctx, finder, actor); err != nil {
+	if err := data.widenFacets(ctx, searcher, actor); err != nil {
 		return err
 	}
-	return data.countTabs(ctx, finder, actor)
+	return data.countTabs(ctx, searcher, actor)
 }
 
 // widenFacets recounts the facet of each applied filter without that filter, so that its menu still
 // offers the other values.
-func (s *searchData) widenFacets(ctx context.Context, finder Finder, actor desk.Actor) error {
+func (s *searchData) widenFacets(ctx context.Context, searcher Finder, actor desk.Actor) error {
 	facets := map[string][]desk.FacetCount{}
 	maps.Copy(facets, s.Found.Facets)
 
@@ -196,7 +196,7 @@ func (s *searchData) widenFacets(ctx context.Context, finder Finder, actor desk.
 		if s.Params[key] == "" {
 			continue
 		}
-		found, err := finder.Count(ctx, actor, s.Params.scope(), s.Params.with(key, "").query())
+		found, err := searcher.Count(ctx, actor, s.Params.scope(), s.Params.with(key, "").query())
 		if err != nil {
 			return err
 		}
@@ -209,7 +209,7 @@ func (s *searchData) widenFacets(ctx context.Context, finder Finder, actor desk.
 }
 
 // countTabs builds the tabs above search results.
-func (s *searchData) countTabs(ctx context.Context, finder Finder, actor desk.Actor) error {
+func (s *searchData) countTabs(ctx context.Context, searcher Finder, actor desk.Actor) error {
 	if s.Params["q"] == "" {
 		return nil
 	}
@@ -231,7 +231,7 @@ func (s *searchData) countTabs(ctx context.Context, finder Finder, actor desk.Ac
 		found := s.Found
 		if scope != s.Params.scope() {
 			var err error
-			found, err = finder.Count(ctx, actor, scope, s.Params.query())
+			found, err = searcher.Count(ctx, actor, scope, s.Params.query())
 			if err != nil {
 				return err
 			}
@@ -241,7 +241,7 @@ func (s *searchData) countTabs(ctx context.Context, finder Finder, actor desk.Ac
 	}
 
 	if s.Params.query() != s.Params["q"] { // the filters don't apply to FAQs
-		found, err := finder.Count(ctx, actor, "", s.Params["q"])
+		found, err := searcher.Count(ctx, actor, "", s.Params["q"])
 		if err != nil {
 			return err
 		}
@@ -258,7 +258,7 @@ func (s *searchData) countTabs(ctx context.Context, finder Finder, actor desk.Ac
 	return nil
 }
 
-// readResults converts the findings into rows and filter menus.
+// readResults converts search results into rows and filter menus.
 func (p *Pages) readResults(ctx context.Context, actor desk.Actor, data *searchData) error {
 	if scope := data.Params.scope(); scope == "" || scope == scopeFAQs {
 		for _, q := range data.Found.FAQs {

@@ -25,24 +25,24 @@ type hitView struct {
 	Where   string
 	When    session.FormatTime
 	Head    []textSpan
-	Lines   []hitLine
+	Lines   []hitExcerpt
 	Status  string
 	Colour  string // CSS class of the status badge
 	Owner   string
 	Channel string // of a ticket
 
-	Email    string // tells namesakes apart
+	Email    string // distinguishes patrons with the same name
 	Verified bool
 
 	// The remaining fields are only set for chats.
 	Question string
 	Summary  string
-	Rating   *hitLine // nil unless the user may see one
+	Rating   *hitExcerpt // nil unless the user may see one
 	Tags     []string
 }
 
-// hitLine is an excerpt, with its author or the name of its field.
-type hitLine struct {
+// hitExcerpt is an excerpt, with its author or the name of its field.
+type hitExcerpt struct {
 	Label string
 	Text  []textSpan
 }
@@ -121,7 +121,7 @@ func (v *hitView) readChat(rd desk.Reader) {
 
 	if rd.SeesRating(chat) {
 		comment := desk.Excerpt{Text: wording.FirstWords(chat.Comment, questionRunes)}
-		v.Rating = &hitLine{fmt.Sprintf("Rated %d/5", chat.Score), highlightSpans(comment)}
+		v.Rating = &hitExcerpt{fmt.Sprintf("Rated %d/5", chat.Score), highlightSpans(comment)}
 	}
 }
 
@@ -156,7 +156,7 @@ func (v *hitView) addExcerpts(staff func(string) string) {
 			last.Text = slices.Concat(last.Text, []textSpan{{Text: " · "}}, highlightSpans(l.Text))
 		default:
 			previous = l
-			v.Lines = append(v.Lines, hitLine{searchtext.Label(l, v.Name, staff), highlightSpans(l.Text)})
+			v.Lines = append(v.Lines, hitExcerpt{searchtext.Label(l, v.Name, staff), highlightSpans(l.Text)})
 		}
 	}
 }

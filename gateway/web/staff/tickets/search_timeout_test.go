@@ -14,16 +14,16 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-// slowFinder finds one ticket, and runs out of time while it verifies the chats.
-type slowFinder struct{}
+// slowSearcher finds one ticket, and runs out of time while it verifies the chats.
+type slowSearcher struct{}
 
 type requestKey struct{}
 
-func (*slowFinder) ForRequest(ctx context.Context) context.Context {
+func (*slowSearcher) ForRequest(ctx context.Context) context.Context {
 	return context.WithValue(ctx, requestKey{}, true)
 }
 
-func (*slowFinder) Count(ctx context.Context, _ desk.Actor, scope desk.FindScope, _ string) (desk.SearchResults, error) {
+func (*slowSearcher) Count(ctx context.Context, _ desk.Actor, scope desk.FindScope, _ string) (desk.SearchResults, error) {
 	switch {
 	case ctx.Value(requestKey{}) == nil:
 		return desk.SearchResults{}, context.DeadlineExceeded
@@ -33,14 +33,14 @@ func (*slowFinder) Count(ctx context.Context, _ desk.Actor, scope desk.FindScope
 	return desk.SearchResults{Total: 1200, Partial: true}, nil
 }
 
-func (f *slowFinder) Search(ctx context.Context, actor desk.Actor, query string, o desk.SearchOptions) (desk.SearchResults, error) {
+func (f *slowSearcher) Search(ctx context.Context, actor desk.Actor, query string, o desk.SearchOptions) (desk.SearchResults, error) {
 	found, err := f.Count(ctx, actor, o.Scope, query)
 	found.Hits = []desk.SearchHit{{Ticket: true, Number: 7, Name: "Mia Chen", Department: "reference"}}
 	return found, err
 }
 
 func TestTimedOutSearchShowsResultsAndMinimums(t *testing.T) {
-	lena := stafftest.NewLibrary(t, func(_ *session.Config, d *staff.Deps) { d.Tickets.Searcher = &slowFinder{} }).As("lena")
+	lena := stafftest.NewLibrary(t, func(_ *session.Config, d *staff.Deps) { d.Tickets.Searcher = &slowSearcher{} }).As("lena")
 	lena.Get("/search?q=x").AssertContains(t, http.StatusOK, "Mia Chen", "counts are minimums", "Chats 1,200+", "of at least 1,200 results")
 
 	exact := lena.Get("/search?q=x&in=tickets")

@@ -16,10 +16,10 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-// proposals answers every question alike, and remembers them.
-type proposals struct{ asked []string }
+// fakeSuggester gives the same suggestions for every question, and records the questions.
+type fakeSuggester struct{ asked []string }
 
-func (p *proposals) Propose(_ context.Context, who desk.Actor, number uint64, question string) ([]desk.SuggestedAnswer, error) {
+func (p *fakeSuggester) Propose(_ context.Context, who desk.Actor, number uint64, question string) ([]desk.SuggestedAnswer, error) {
 	p.asked = append(p.asked, fmt.Sprint(who.ID, number, question))
 	if question == "none" {
 		return nil, nil
@@ -39,12 +39,12 @@ func (p *proposals) Propose(_ context.Context, who desk.Actor, number uint64, qu
 	}, nil
 }
 
-func (*proposals) ProposeFAQs(context.Context, desk.Actor, uint64) ([]desk.SuggestedAnswer, error) {
+func (*fakeSuggester) ProposeFAQs(context.Context, desk.Actor, uint64) ([]desk.SuggestedAnswer, error) {
 	return nil, nil
 }
 
 func TestSuggestedAnswers(t *testing.T) {
-	p := &proposals{}
+	p := &fakeSuggester{}
 	l := stafftest.NewLibrary(t, func(cfg *session.Config, d *staff.Deps) {
 		d.Console = console.New(d.Store, func() desk.Time { return desk.TimeOf(cfg.Now()) }, console.Options{Answers: p})
 	})
@@ -74,7 +74,7 @@ func (fillingIndex) Progress() string { return "40% done." }
 
 func TestSuggestedAnswersShowIndexProgress(t *testing.T) {
 	l := stafftest.NewLibrary(t, func(cfg *session.Config, d *staff.Deps) {
-		opts := console.Options{Answers: &proposals{}, Find: fillingIndex{}}
+		opts := console.Options{Answers: &fakeSuggester{}, Find: fillingIndex{}}
 		d.Console = console.New(d.Store, func() desk.Time { return desk.TimeOf(cfg.Now()) }, opts)
 	})
 

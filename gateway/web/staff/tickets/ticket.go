@@ -32,7 +32,7 @@ type ticketData struct {
 	StatusLabel string
 	Awaited     string // see wording.AwaitedTeams
 	Channel     channel
-	Due         session.FormatTime // see replyDue
+	Due         session.FormatTime // see triage.ReplyDue
 	Overdue     bool
 	History     []pastView
 
@@ -129,7 +129,7 @@ type entryView struct {
 	Held    string             // why the email was held
 	LeftOut bool               // staff dismissed the held email
 
-	ChatOmitted int    // number of lines before those in Chat
+	ChatOmitted int    // number of messages before those in Chat
 	Mail        string // delivery status text
 	Look        string // CSS class for Mail: good, wait or bad
 	What        string // description of a system entry
@@ -152,8 +152,8 @@ type entryView struct {
 	Unsent      string             // why that email was not relayed to the patron
 	Disclosed   string             // who else received an email that looks internal: a note, or a forward's
 
-	Chat     []transcriptLine // transcript, if the entry represents a chat
-	Original string           // URL of the original email
+	Chat     []transcriptMessage // transcript, if the entry represents a chat
+	Original string              // URL of the original email
 	Attached []attachmentView
 	Pictures []attachmentView // attachments displayed inline
 	Missing  []string         // see mailProblems
@@ -199,8 +199,8 @@ func (x entryView) Stretches() (all []textBlock) {
 	return all
 }
 
-// transcriptLine is a line of the chat that a ticket was created from.
-type transcriptLine struct {
+// transcriptMessage is a message of the chat that a ticket was created from.
+type transcriptMessage struct {
 	*desk.ChatMessage
 	Who  string
 	Time session.FormatTime
@@ -405,11 +405,11 @@ func (p *Pages) readFormOptions(rd desk.Reader, t *ticketData) {
 	staff := session.ReadAssignees(rd, t.Department, t.Assignee)
 	t.MorePeople = staff.More
 	for _, member := range staff.People {
-		absence := rd.OutOfOffice(member.Account, p.Now())
+		outOfOffice := rd.OutOfOffice(member.Account, p.Now())
 		t.People = append(t.People, assigneeOption{
 			Account: member.Account,
 			Name:    member.Name,
-			Away:    p.formatDate(rd, absence.Until, "2 Jan"),
+			Away:    p.formatDate(rd, outOfOffice.Until, "2 Jan"),
 			Serves:  slices.Contains(member.Departments, t.Department),
 		})
 	}

@@ -118,7 +118,7 @@ func TestBulkDismissMissedChats(t *testing.T) {
 	}
 
 	if got := l.Transcript(a); !slices.Contains(got, "note: only tests") {
-		t.Errorf("lines = %v, want a note with the reason", got)
+		t.Errorf("messages = %v, want a note with the reason", got)
 	}
 	// Somebody else was first.
 	v.PostAndFollow("/missed/dismiss", "key", "dismiss-0005", "why", "again", "chat", stafftest.Decimal(a)).AssertContains(t, http.StatusOK, "Nothing was changed: already changed by a colleague")

@@ -12,8 +12,8 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// maxTranscriptLines limits the chat lines shown in a ticket. The chat's own page shows the rest.
-const maxTranscriptLines = 200
+// maxTranscriptMessages limits the chat messages shown in a ticket. The chat's own page shows the rest.
+const maxTranscriptMessages = 200
 
 // addTranscriptAndFiles adds the chat transcript to a ticket's opening entry, and attachments to
 // notes and other public entries.
@@ -52,10 +52,10 @@ func (p *Pages) addTranscriptAndFiles(rd desk.Reader, x *entryView) error {
 
 	zone := p.ticketZone(rd, x.Ticket)
 	transcript, err := rd.TicketChatMessages(x.Ticket, 0)
-	x.ChatOmitted = max(0, len(transcript)-maxTranscriptLines)
+	x.ChatOmitted = max(0, len(transcript)-maxTranscriptMessages)
 	readable, _ := rd.ChatMessages(x.Ref, 0, 1) // access to the ticket is not enough for RedactChatMessage
 	for _, l := range transcript[x.ChatOmitted:] {
-		line := p.transcriptLine(rd, x.Who, l, zone)
+		line := p.transcriptMessage(rd, x.Who, l, zone)
 		line.Removable = len(readable) > 0 && rd.Removable(l.Message)
 		x.Chat = append(x.Chat, line)
 	}
@@ -67,7 +67,7 @@ func (x entryView) InChat() bool {
 	return x.Kind == desk.EntryPublic && x.From == desk.FromPatron && x.Ref != 0 && x.N > 1
 }
 
-// interleaveChatMessages moves later chat lines from the opening entry to their chronological position
+// interleaveChatMessages moves later chat messages from the opening entry to their chronological position
 // in the thread.
 func interleaveChatMessages(thread []entryView) []entryView {
 	for i := 0; i < len(thread); i++ {
@@ -78,7 +78,7 @@ func interleaveChatMessages(thread []entryView) []entryView {
 
 		// System entries do not split the transcript.
 		next := i + 1 + slices.IndexFunc(thread[i+1:], func(o entryView) bool { return !o.System })
-		from := slices.IndexFunc(x.Chat, func(l transcriptLine) bool { return l.Seq > thread[next].Seq })
+		from := slices.IndexFunc(x.Chat, func(l transcriptMessage) bool { return l.Seq > thread[next].Seq })
 		if next == i || from <= 0 {
 			continue
 		}
@@ -100,9 +100,9 @@ func interleaveChatMessages(thread []entryView) []entryView {
 	return thread
 }
 
-// transcriptLine prepares a chat line for display. patron is the patron's name in the ticket.
-func (p *Pages) transcriptLine(rd desk.Reader, patron string, l desk.TicketChatMessage, zone *time.Location) transcriptLine {
-	x := transcriptLine{ChatMessage: l.Message, Who: patron, Time: p.MomentIn(zone, l.Message.At), Look: string(l.Message.From)}
+// transcriptMessage prepares a chat message for display. patron is the patron's name in the ticket.
+func (p *Pages) transcriptMessage(rd desk.Reader, patron string, l desk.TicketChatMessage, zone *time.Location) transcriptMessage {
+	x := transcriptMessage{ChatMessage: l.Message, Who: patron, Time: p.MomentIn(zone, l.Message.At), Look: string(l.Message.From)}
 	switch {
 	case l.Message.Kind == desk.NoteMessage:
 		x.Who = "Note by " + session.PublicName(rd, l.Message.By)

@@ -97,7 +97,7 @@ func TestDraftsGoWithTheirWriter(t *testing.T) {
 	}
 }
 
-// waitForDraft waits until the desk has a text as somebody's draft.
+// waitForDraft waits until the desk has stored a text as an account's draft.
 func waitForDraft(v *stafftest.Live, account string, ticket uint64, text string) {
 	v.T.Helper()
 	v.Eventually("the draft is "+strconv.Quote(text), func() (ok bool) {

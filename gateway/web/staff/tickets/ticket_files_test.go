@@ -36,7 +36,7 @@ func attachedTo(l *stafftest.Library, n uint64) (names []string) {
 
 // Without JavaScript, a file can be attached to a reply, and stays attached after Undo or a validation
 // error.
-func TestTicketFilesWithoutScripts(t *testing.T) {
+func TestTicketFilesWithoutJavaScript(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	n := l.OpenTicket("Is there a map?", "mia@example.org")
 	ana := l.As("ana")
@@ -69,7 +69,7 @@ func TestTicketFilesWithoutScripts(t *testing.T) {
 		t.Errorf("the draft has lost its file: %s", p.Text())
 	}
 
-	// What isn't taken comes back with its text.
+	// A rejected form is shown again with its text.
 	ana.Post(at+"/reply", "key", "reply-key-02", "text", "Words that took long", "cc", "nonsense", "file", file).
 		AssertContains(t, http.StatusUnprocessableEntity, "Words that took long", "Cc addresses", "map.pdf")
 	ana.Post(at+"/reply", "key", "reply-key-03", "text", "x", "file", url.PathEscape("no such file")).AssertContains(t, http.StatusUnprocessableEntity, "Not sent: the file is no longer available.")

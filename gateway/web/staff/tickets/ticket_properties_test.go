@@ -15,7 +15,7 @@ import (
 	"refdesk/gateway/web/webtest"
 )
 
-// valuesOf writes down the values of a ticket that its line shows.
+// valuesOf writes down the values of a ticket that its row shows.
 func valuesOf(l *stafftest.Library, n uint64) string {
 	t := l.ReadTicket(n)
 	return fmt.Sprint(t.Assignee, "|", t.Department, "|", t.State, "|", t.SnoozedUntil, "|", t.Spam, "|", t.Tags)

@@ -13,7 +13,7 @@ import (
 	"refdesk/gateway/ops/ticketops"
 )
 
-const letter = "From: =?utf-8?q?Willow_Library?= <help@library.example>\r\nTo: pat@patron.example\r\n" +
+const rawEmail = "From: =?utf-8?q?Willow_Library?= <help@library.example>\r\nTo: pat@patron.example\r\n" +
 	"Subject: =?utf-8?q?Re:_caf=C3=A9_=5B#1=5D?=\r\nMIME-Version: 1.0\r\nContent-Type: multipart/alternative; boundary=b12345678\r\n\r\n" +
 	"--b12345678\r\nContent-Type: text/plain; charset=utf-8; format=flowed\r\nContent-Transfer-Encoding: quoted-printable\r\n\r\n" +
 	"Dear Pat, the caf=C3=A9 is=20\r\nopen.\r\n\r\n<script>alert(1)</script>\r\n\r\n--b12345678\r\nContent-Type: text/html\r\n\r\n<p>no</p>\r\n--b12345678--\r\n"
@@ -22,7 +22,7 @@ func TestMailText(t *testing.T) {
 	for name, c := range map[string]struct{ body, from, text, attached string }{
 		"plain": {body: "From: a\r\nSubject: s\r\n\r\nHello\r\nyou\r\n", from: "a", text: "Hello\nyou"},
 		"two kinds": {
-			body: letter,
+			body: rawEmail,
 			from: "Willow Library <help@library.example>",
 			text: "Dear Pat, the café is open.\n\n<script>alert(1)</script>",
 		},
@@ -51,7 +51,7 @@ func TestMailText(t *testing.T) {
 // FuzzMailText checks that text extracted from any email has no C0 control characters but tab and
 // newline.
 func FuzzMailText(f *testing.F) {
-	f.Add([]byte(letter))
+	f.Add([]byte(rawEmail))
 	f.Add([]byte("Content-Type: multipart/mixed; boundary=x\r\n\r\n--x\r\nContent-Type: multipart/mixed; boundary=x\r\n\r\n--x"))
 	f.Add([]byte("Subject: =?x?q?=?=\r\n\r\n\x00\xff"))
 	f.Fuzz(func(t *testing.T, body []byte) {

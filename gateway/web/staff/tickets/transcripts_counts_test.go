@@ -13,11 +13,11 @@ import (
 )
 
 func TestStaffFilterCountsNeedPerPersonStatistics(t *testing.T) {
-	finder := &stafftest.FakeSearcher{Found: desk.SearchResults{Total: 987, Hits: []desk.SearchHit{{Number: 1}}, Facets: map[string][]desk.FacetCount{
+	searcher := &stafftest.FakeSearcher{Found: desk.SearchResults{Total: 987, Hits: []desk.SearchHit{{Number: 1}}, Facets: map[string][]desk.FacetCount{
 		"dept":  {{Value: "reference", Docs: 987}},
 		"staff": {{Value: "ana", Docs: 654}},
 	}}}
-	l := stafftest.NewLibrary(t, func(_ *session.Config, d *staff.Deps) { d.Tickets.Searcher = finder })
+	l := stafftest.NewLibrary(t, func(_ *session.Config, d *staff.Deps) { d.Tickets.Searcher = searcher })
 	assertCounts := func(account string, want bool) {
 		t.Helper()
 		v := l.As(account)

@@ -18,15 +18,15 @@ import (
 )
 
 func TestTranscriptList(t *testing.T) {
-	finder := &stafftest.FakeSearcher{Found: desk.SearchResults{Total: 2, Next: "c2", Hits: []desk.SearchHit{{Number: 1, Name: "Ida"}}}}
-	l := stafftest.NewLibrary(t, func(_ *session.Config, d *staff.Deps) { d.Tickets.Searcher = finder })
+	searcher := &stafftest.FakeSearcher{Found: desk.SearchResults{Total: 2, Next: "c2", Hits: []desk.SearchHit{{Number: 1, Name: "Ida"}}}}
+	l := stafftest.NewLibrary(t, func(_ *session.Config, d *staff.Deps) { d.Tickets.Searcher = searcher })
 	l.OpenMissedChat("p1", "Ida", "Where are the maps?")
 
 	ana := l.As("ana")
 	first := ana.Get("/search?tag=opening+hours&status=missed&from=2026-09-30&to=2026-09-01")
 	first.AssertContains(t, http.StatusOK, "Ida", "Where are the maps?", "Unassigned Missed", "1–1 of 2 chats")
 	ana.Get(html.UnescapeString(first.Next())).AssertContains(t, http.StatusOK, "2–2 of 2 chats", "First page")
-	for i, got := range finder.Asked {
+	for i, got := range searcher.Asked {
 		if want := `tag:"opening hours" since:"2026-09-01" -after:"2026-09-30" is:missed`; got != want {
 			t.Errorf("query of page %d = %s, want %s", i+1, got, want)
 		}
@@ -49,8 +49,8 @@ func TestTranscriptList(t *testing.T) {
 
 func TestBrowserTranscriptPreviewHighlightsAndAudits(t *testing.T) {
 	excerpt := desk.Excerpt{Text: "map", Highlights: []desk.Highlight{{End: 3}}}
-	finder := &stafftest.FakeSearcher{Found: desk.SearchResults{Total: 1, Hits: []desk.SearchHit{{Number: 1, Text: excerpt}}}}
-	v := stafftest.NewLive(t, func(_ *session.Config, d *staff.Deps) { d.Tickets.Searcher = finder })
+	searcher := &stafftest.FakeSearcher{Found: desk.SearchResults{Total: 1, Hits: []desk.SearchHit{{Number: 1, Text: excerpt}}}}
+	v := stafftest.NewLive(t, func(_ *session.Config, d *staff.Deps) { d.Tickets.Searcher = searcher })
 	v.OpenChat("p1", "Ida", "Map of <b>maples</b>, or any map?")
 	v.Do("ben", &desk.ClaimChat{Chat: 1})
 
@@ -69,8 +69,8 @@ func TestBrowserTranscriptPreviewHighlightsAndAudits(t *testing.T) {
 }
 
 func TestBrowserTranscriptFiltersOnPhone(t *testing.T) {
-	finder := &stafftest.FakeSearcher{Found: desk.SearchResults{Total: 1, Hits: []desk.SearchHit{{Number: 1}}}}
-	v := stafftest.NewLive(t, func(_ *session.Config, d *staff.Deps) { d.Tickets.Searcher = finder })
+	searcher := &stafftest.FakeSearcher{Found: desk.SearchResults{Total: 1, Hits: []desk.SearchHit{{Number: 1}}}}
+	v := stafftest.NewLive(t, func(_ *session.Config, d *staff.Deps) { d.Tickets.Searcher = searcher })
 	v.OpenChat("p1", "Ida", "Where are the maps?")
 
 	s := stafftest.NewScreen(t, v)
