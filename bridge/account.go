@@ -23,7 +23,7 @@ import (
 )
 
 // mailAccounts caches the mail accounts on this node. Every node loads them in order to send
-// letters. Only the leader reads their mailboxes and refreshes their tokens.
+// system emails. Only the leader reads their mailboxes and refreshes their tokens.
 type mailAccounts struct {
 	b *Bridge
 
@@ -86,7 +86,7 @@ func (s *mailAccounts) reload(ctx context.Context) error {
 
 	var all []accountRecords
 	err := s.b.view(ctx, func(r desk.Reader) error {
-		// Self-test findings for the stored account do not apply to the configured one.
+		// Self-test results for the stored account do not apply to the configured one.
 		if s.b.cfg.NoAccounts {
 			for _, a := range s.b.withLocal(nil) {
 				all = append(all, accountRecords{MailAccount: a})
@@ -119,7 +119,7 @@ func (s *mailAccounts) reload(ctx context.Context) error {
 	return nil
 }
 
-// readRecords loads an account's findings, observations and secret timestamp.
+// readRecords loads an account's results, observations and secret timestamp.
 func readRecords(r desk.Reader, a *desk.MailAccount) (accountRecords, error) {
 	x := accountRecords{MailAccount: a, testResult: r.MailTestResult(a.ID), plainSender: r.MailObservations(a.ID).PlainSender}
 	v, err := r.MailSecret(a.ID)
@@ -253,7 +253,7 @@ func (s *mailAccounts) listenerTrust() mail.AuthTrust {
 	return mail.AuthTrust{}
 }
 
-// authTrust returns which Authentication-Results to trust, based on the self-test findings or else
+// authTrust returns which Authentication-Results to trust, based on the self-test results or else
 // on the provider's defaults.
 func authTrust(f desk.MailTestResult, provider string) mail.AuthTrust {
 	switch {

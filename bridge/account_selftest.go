@@ -12,7 +12,7 @@ import (
 )
 
 // TestAccount queues a self-test, in which the account sends email to itself and inspects what
-// arrives. The findings are stored and used from then on. Tests run one at a time. It returns Busy
+// arrives. The results are stored and used from then on. Tests run one at a time. It returns Busy
 // if the queue is full.
 func (b *Bridge) TestAccount(ctx context.Context, by desk.Actor, id string) error {
 	switch a, err := b.accountForAdmin(ctx, by, id); {

@@ -70,7 +70,7 @@ func (b *Bridge) EmailAdmins(ctx context.Context, addresses []string, subject, t
 }
 
 // sendByAnyAccount is like Send, but falls back on the other accounts, since the default one may be
-// the problem. A letter that may have been delivered counts as sent.
+// the problem. A system email that may have been delivered counts as sent.
 func (b *Bridge) sendByAnyAccount(ctx context.Context, l desk.SystemMail) error {
 	usual, err := desk.Get(ctx, b.store, b.node(), func(r desk.Reader) string { return b.fromAddress(r, b.defaultDepartment(r)) })
 	if err != nil {

@@ -17,9 +17,9 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// Send sends a letter immediately, from any node. It stores nothing, because the letter may contain
-// a secret such as a one-time link. It returns nil once the server has accepted the letter. Without
-// a server it returns ErrCaptured, and the caller must display the letter instead.
+// Send sends a system email immediately, from any node. It stores nothing, because the email may contain
+// a secret such as a one-time link. It returns nil once the server has accepted the email. Without
+// a server it returns ErrCaptured, and the caller must display the email instead.
 func (b *Bridge) Send(ctx context.Context, l desk.SystemMail) error { return b.sendFrom(ctx, "", l) }
 
 // sendFrom implements Send. An empty from stands for the default department's address.
@@ -37,7 +37,7 @@ func (b *Bridge) sendFrom(ctx context.Context, from string, l desk.SystemMail) e
 	defer done()
 
 	acct := b.accounts.forAddress(m.From)
-	if acct == b.accounts.none { // removed while the letter was composed
+	if acct == b.accounts.none { // removed while the email was composed
 		return ErrCaptured
 	}
 	if acct.Off {
@@ -57,7 +57,7 @@ func (b *Bridge) sendFrom(ctx context.Context, from string, l desk.SystemMail) e
 	return nil
 }
 
-// Queue puts a letter into the outbox and returns when that is committed. It is then sent like
+// Queue puts a system email into the outbox and returns when that is committed. It is then sent like
 // every other mail; on a desk without a mail server it stays queued until it expires.
 func (b *Bridge) Queue(ctx context.Context, l desk.SystemMail) error {
 	m, err := b.composeSystemMail(ctx, l)
@@ -69,8 +69,8 @@ func (b *Bridge) Queue(ctx context.Context, l desk.SystemMail) error {
 	return err
 }
 
-// chatDepartment returns the department that sends the letters about a chat, or "" for the default one.
-// In a consortium, patrons must hear from their own library.
+// chatDepartment returns the department that sends the system emails about a chat, or "" for the
+// default one. In a consortium, patrons must hear from their own library.
 func chatDepartment(r desk.Reader, number uint64) string {
 	chat, err := r.Chat(number)
 	if err != nil || r.MailScope(chat.Department) == nil {
@@ -79,7 +79,7 @@ func chatDepartment(r desk.Reader, number uint64) string {
 	return chat.Department
 }
 
-// composeSystemMail composes a letter from its chatDepartment.
+// composeSystemMail composes a system email from its chatDepartment.
 func (b *Bridge) composeSystemMail(ctx context.Context, l desk.SystemMail) (*desk.QueueSystemMail, error) {
 	return b.composeSystemMailFrom(ctx, "", l)
 }
@@ -155,7 +155,7 @@ func (b *Bridge) MailProblem(ctx context.Context) (why string, captured bool, er
 // systemMailTimeout limits Send, for which a user is waiting.
 const systemMailTimeout = time.Minute
 
-// ErrCaptured means that a letter was not sent because the desk has no mail server.
+// ErrCaptured means that a system email was not sent because the desk has no mail server.
 var ErrCaptured = errors.New("no mail server is configured (mail.server)")
 
 // defaultDepartment returns the default department's ID, or "help" if there is none yet.

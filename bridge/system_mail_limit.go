@@ -14,14 +14,15 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// maxSystemMailsPerDay limits the letters that anonymous users can trigger to one mailbox in 24 hours.
+// maxSystemMailsPerDay limits the system emails that anonymous users can trigger to one mailbox in
+// 24 hours.
 const maxSystemMailsPerDay = 3
 
-// QueueOnce queues a letter to an unverified address. Letters are deduplicated by ID for as long as
+// QueueOnce queues a system email to an unverified address. Emails are deduplicated by ID for as long as
 // they are retained (a month). A mailbox gets at most three in 24 hours, cluster-wide. Beyond that
 // the error is Busy, and for a malformed address it is Invalid, both with Field "email".
 //
-// Each mailbox has three idempotency keys, and a letter takes the first free one, so the limit also
+// Each mailbox has three idempotency keys, and an email takes the first free one, so the limit also
 // holds for concurrent calls.
 func (b *Bridge) QueueOnce(ctx context.Context, l desk.SystemMail) error {
 	m, err := b.composeSystemMail(ctx, l)
@@ -48,8 +49,8 @@ func (b *Bridge) QueueOnce(ctx context.Context, l desk.SystemMail) error {
 	return &desk.Error{Code: desk.Busy, Field: desk.FieldEmail}
 }
 
-// queued reports whether a letter with the Message-ID exists. If key is set, it first waits until
-// this node has applied the command that used the key, which may be the same letter queued through
+// queued reports whether a system email with the Message-ID exists. If key is set, it first waits until
+// this node has applied the command that used the key, which may be the same email queued through
 // another node.
 func (b *Bridge) queued(ctx context.Context, messageID string, key desk.IdempotencyKey) (known bool, err error) {
 	for {

@@ -22,7 +22,7 @@ type AnswerSuggester struct {
 	replies  replyCache
 }
 
-// NewAnswerSuggester returns an AnswerSuggester that searches finder and faqs.
+// NewAnswerSuggester returns an AnswerSuggester that searches past answers and FAQs.
 func NewAnswerSuggester(searcher *Searcher, faqs *FAQs) *AnswerSuggester {
 	return &AnswerSuggester{searcher: searcher, faqs: faqs, replies: replyCache{indexes: map[string]*replyIndex{}}}
 }
@@ -35,7 +35,7 @@ const (
 	maxQuestionsRead = 24
 )
 
-// Minimum confidence for the first similar question, and for each further proposal from any source.
+// Minimum confidence for the first similar question, and for each further suggestion from any source.
 const minSimilarConfidence, minFurtherConfidence = 0.4, 0.45
 
 // Propose returns suggested answers to question, best first. If question is empty, it uses the
@@ -76,7 +76,7 @@ func (a *AnswerSuggester) ProposeFAQs(ctx context.Context, actor desk.Actor, num
 	})
 }
 
-// firstAnswered returns the proposals for the first question that has any besides weak ones. The weak
+// firstAnswered returns the suggestions for the first question that has any besides weak ones. The weak
 // ones are those of the first question that has any at all.
 func firstAnswered(questions []string, propose func(string) ([]desk.SuggestedAnswer, error)) (closest []desk.SuggestedAnswer, _ error) {
 	isWeak := func(p desk.SuggestedAnswer) bool { return p.Weak }
@@ -102,7 +102,8 @@ func firstAnswered(questions []string, propose func(string) ([]desk.SuggestedAns
 	return closest, nil
 }
 
-// bestSuggestions sorts proposals and keeps maxSuggestions, plus any of the closest FAQs that rank lower.
+// bestSuggestions sorts suggestions and keeps maxSuggestions, plus any of the closest FAQs that
+// rank lower.
 func bestSuggestions(all []desk.SuggestedAnswer) (out []desk.SuggestedAnswer) {
 	slices.SortStableFunc(all, func(a, b desk.SuggestedAnswer) int { return cmp.Compare(b.Fit, a.Fit) })
 	faqs := 0
@@ -195,8 +196,8 @@ func (f *FAQs) propose(question string, libraries []string) (out []desk.Suggeste
 	return out
 }
 
-// confidenceThreshold returns the minimum confidence for a source's next proposal, given how many
-// it has made. The threshold rises after the first: one doubtful proposal can help, several are
+// confidenceThreshold returns the minimum confidence for a source's next suggestion, given how many
+// it has made. The threshold rises after the first: one doubtful suggestion can help, several are
 // noise.
 func confidenceThreshold(first float64, count int) float64 {
 	switch {
@@ -238,7 +239,7 @@ func (a *AnswerSuggester) patronQuestions(ctx context.Context, actor desk.Actor,
 	return out, err
 }
 
-// message is a chat line or ticket entry.
+// message is a chat message or ticket entry.
 type message struct {
 	id         string // document ID
 	fromPatron bool

@@ -14,7 +14,7 @@ import (
 	"refdesk/search/meaning"
 )
 
-// answerBuilder turns staff replies to earlier questions into anonymized proposals.
+// answerBuilder turns staff replies to earlier questions into anonymized suggestions.
 type answerBuilder struct {
 	r      desk.Reader
 	langs  []*analysis.Language
@@ -22,7 +22,7 @@ type answerBuilder struct {
 }
 
 // answers returns the answers to questions, in the same order. It skips near-duplicates of existing
-// proposals, and the chat or ticket numbered except.
+// suggestions, and the chat or ticket numbered except.
 func (b *answerBuilder) answers(
 	questions []similarQuestion, except uint64, existing []desk.SuggestedAnswer,
 ) (out []desk.SuggestedAnswer, err error) {

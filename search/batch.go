@@ -11,11 +11,11 @@ import (
 
 // batch collects the records that events have touched, and the resulting index changes.
 type batch struct {
-	messages  map[uint64][]uint64 // new lines, by chat
+	messages  map[uint64][]uint64 // new messages, by chat
 	entries   map[uint64][]uint64 // new entries, by ticket; none if only its state has changed
-	chats     map[uint64]bool     // reindexed with all their lines
+	chats     map[uint64]bool     // reindexed with all their messages
 	tickets   map[uint64]bool     // reindexed with all their entries
-	ticketsOf map[uint64]bool     // chats whose tickets must be reindexed, because they show the lines
+	ticketsOf map[uint64]bool     // chats whose tickets must be reindexed, because they show the messages
 	chatsOf   []uint64            // tickets whose chats must be reindexed, because they share custom fields
 	hostsOf   []uint64            // tickets that have lost their text, which another ticket may have shown
 	moved     map[uint64]bool     // chats that may have joined or left the missed list; reindexed if closed
@@ -306,7 +306,7 @@ func anyRedacted(chat *desk.Chat, messages []*desk.ChatMessage) bool {
 	return chat.Redacted() || slices.ContainsFunc(messages, func(m *desk.ChatMessage) bool { return m.Redacted })
 }
 
-// addMessages adds a document for each line of a chat numbered first to last, inclusive. The
+// addMessages adds a document for each message of a chat numbered first to last, inclusive. The
 // document of the whole chat gets them when it ends.
 func (b *batch) addMessages(r desk.Reader, number, first, last uint64) error {
 	chat, err := r.Chat(number)

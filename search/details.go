@@ -89,7 +89,7 @@ func (t *thread) details(r desk.Reader) ([]detail, error) {
 	}
 	for _, e := range t.entries {
 		l.addHeaders(e)
-		l.seen[e.Text] = true // the question is a line of the chat too
+		l.seen[e.Text] = true // the question is a message of the chat too
 	}
 
 	// The ticket's readers see these copies even if they may not read the originals.

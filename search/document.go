@@ -16,8 +16,8 @@ type Kind string
 
 // The kinds of documents.
 const (
-	ChatMessage Kind = "line"   // one line of a chat
-	Chat        Kind = "chat"   // a whole chat, for matching words across lines
+	ChatMessage Kind = "line"   // one message of a chat
+	Chat        Kind = "chat"   // a whole chat, for matching words across messages
 	Entry       Kind = "entry"  // one message or note of a ticket
 	Ticket      Kind = "ticket" // a ticket as a whole
 )

@@ -11,7 +11,7 @@ import (
 )
 
 // facetColumn maps each document of a segment to its set of values for one facet key. Sets are
-// interned: there are few distinct ones, because the lines of a chat, and many chats, share the
+// interned: there are few distinct ones, because the messages of a chat, and many chats, share the
 // same values.
 type facetColumn struct {
 	values  []string

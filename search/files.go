@@ -32,7 +32,7 @@ type Extractor func(ctx context.Context, name, mediaType string, file []byte) (s
 
 // ReadFiles enables indexing of file contents. It must be called before Run.
 //
-// A line or entry is first indexed with only its file names and flagged as Unread. The flag is
+// A message or entry is first indexed with only its file names and flagged as Unread. The flag is
 // stored in the index, so it survives a restart. A background goroutine then extracts the files one
 // at a time. Their text becomes part of the same document and is deleted with it.
 func (f *Indexer) ReadFiles(files Files, extractor Extractor) {
@@ -43,7 +43,7 @@ func (f *Indexer) ReadFiles(files Files, extractor Extractor) {
 // extractRetryDelay is the wait before retrying a failed extraction.
 const extractRetryDelay = 5 * time.Minute
 
-// fileSeparator separates the text of a line or entry from the text of its files.
+// fileSeparator separates the text of a message or entry from the text of its files.
 const fileSeparator = "\f"
 
 // pendingDoc identifies a document whose files await extraction.
@@ -153,7 +153,7 @@ type fileRef struct {
 	upload          bool   // it has a desk.File record
 }
 
-// messageFile returns the file of a chat's line, if it still exists.
+// messageFile returns the file of a chat's message, if it still exists.
 func messageFile(r desk.Reader, doc pendingDoc) ([]fileRef, error) {
 	files, err := r.ChatFiles(doc.number)
 	if err != nil {
@@ -285,7 +285,7 @@ func (b *batch) addFiles(r desk.Reader, d *Doc) (string, error) {
 	return "", nil
 }
 
-// addMessageFile calls addFiles if the line has a file that still exists.
+// addMessageFile calls addFiles if the message has a file that still exists.
 func (b *batch) addMessageFile(r desk.Reader, m *desk.ChatMessage, d *Doc) (string, error) {
 	if m.Kind != desk.FileMessage {
 		return "", nil

@@ -333,7 +333,7 @@ func changesFAQs(e desk.Event) bool {
 	return e.Kind == desk.FAQChanged || e.Kind == desk.LibraryChanged || settingChanged
 }
 
-// importedMessages counts the lines that imports have added.
+// importedMessages counts the messages that imports have added.
 func importedMessages(events []desk.Event) (n int) {
 	for _, e := range events {
 		if e.Kind == desk.ConversationImported {

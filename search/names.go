@@ -54,7 +54,7 @@ func (d nameDirectory) withImportedStaff(snap *snapshot) nameDirectory {
 	return d
 }
 
-// interpret parses what a user or a program has typed, and resolves the names in it. The remarks say
+// interpret parses a query from a user or an API client, and resolves the names in it. The remarks say
 // how it was understood.
 func (f *Searcher) interpret(ctx context.Context, d nameDirectory, text string) (q query.Query, remarks []string, err error) {
 	if strings.Contains(text, ":") {

@@ -14,7 +14,7 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// FindOpened searches chats or tickets for programs: newest match first, without falling back to
+// FindOpened searches chats or tickets for API clients: newest match first, without falling back to
 // related words or partial matches. Hits have only a Number, and the caller checks permissions. The
 // result is Partial while the index is being built.
 func (f *Searcher) FindOpened(ctx context.Context, x desk.OpenedSearch) (page desk.SearchResults, err error) {

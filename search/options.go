@@ -26,7 +26,7 @@ type Options struct {
 	Order   Order
 	Mode    Mode
 	Related bool     // if there are few matches, also search for similar words and parts of names
-	Group   bool     // return one hit per chat or ticket, with its best lines
+	Group   bool     // return one hit per chat or ticket, with its best messages
 	Kinds   []Kind   // nil means all
 	Depts   []string // departments that the user may see; nil means all
 	Staff   string   // if set, also include this account's chats and tickets outside Depts
@@ -106,7 +106,7 @@ type Hit struct {
 	Score    float64
 	Title    desk.Excerpt
 	Text     desk.Excerpt
-	Messages []Hit // with Group, the best lines in chronological order
+	Messages []Hit // with Group, the best messages in chronological order
 
 	Role, By, Name string                 // who wrote Text; see desk.MatchingMessage
 	Details        []desk.MatchingMessage // see desk.SearchHit

@@ -91,7 +91,8 @@ func chatMetadata(chat *desk.Chat) Doc {
 	return d
 }
 
-// messageDoc returns the document of a line. It shares the slices of metadata, which is from chatMetadata.
+// messageDoc returns the document of a message. It shares the slices of metadata, which is from
+// chatMetadata.
 func messageDoc(metadata Doc, m *desk.ChatMessage) Doc {
 	d := metadata
 	d.ID = messageID(m.Seq)
@@ -112,7 +113,7 @@ func messageDoc(metadata Doc, m *desk.ChatMessage) Doc {
 }
 
 // chatDoc returns the document for a whole chat, which lets a query match words from different
-// lines. Its text is not stored, since the line documents have it.
+// messages. Its text is not stored, since the message documents have it.
 func chatDoc(chat *desk.Chat, messages []*desk.ChatMessage) Doc {
 	d := chatMetadata(chat)
 	d.ID = chatID(chat.Number)
@@ -134,7 +135,7 @@ func chatDoc(chat *desk.Chat, messages []*desk.ChatMessage) Doc {
 	return d
 }
 
-// joinTexts concatenates the texts of lines or entries, up to maxCombinedText.
+// joinTexts concatenates the texts of messages or entries, up to maxCombinedText.
 func joinTexts[T any](all []T, textOf func(T) string) string {
 	var b strings.Builder
 	for _, x := range all {

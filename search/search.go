@@ -249,7 +249,7 @@ func (s *searcher) addMessagesBelow(hits []Hit, below []scoredDoc, chats map[uin
 	}
 }
 
-// addMessage adds a line to the hit of its chat.
+// addMessage adds a message to the hit of its chat.
 func (s *searcher) addMessage(h *Hit, f scoredDoc) {
 	if len(h.Messages) >= messagesPerChat {
 		return

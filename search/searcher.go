@@ -185,8 +185,8 @@ func (f *Searcher) search(ctx context.Context, q *query.Query, page *desk.Search
 	return res, err
 }
 
-// addMessages supplies excerpts for hits that matched only across several lines, using the best lines
-// that contain any query word.
+// addMessages supplies excerpts for hits that matched only across several messages, using the best
+// messages that contain any query word.
 func (f *Searcher) addMessages(ctx context.Context, hits []Hit, q query.Query, opts Options) error {
 	q.Filters = nil
 	noExcerpt := map[uint64]*Hit{}

@@ -89,7 +89,7 @@ func (sn *snapshot) vocabularies() (all []*analysis.Vocabulary) {
 }
 
 // warmVocabularies preloads the vocabularies, so that the first misspelt query does not have to.
-// Loading takes seconds for a million lines.
+// Loading takes seconds for a million messages.
 func (f *Indexer) warmVocabularies(ctx context.Context) {
 	if err := f.index.view(ctx, func(r *snapshot) { r.vocabularies() }); err != nil && ctx.Err() == nil {
 		f.log.Warn("failed to preload the spelling dictionary; the first search will load it", "err", err)

@@ -30,7 +30,7 @@ type Config struct {
 	Keys       mail.Keyring
 	Instance   string         // this desk's X-Refdesk-Instance value
 	Trust      mail.AuthTrust // which Authentication-Results to trust
-	// Learnt, if not nil, returns the self-test's findings, which are used if Trust is empty.
+	// Learnt, if not nil, returns the self-test's results, which are used if Trust is empty.
 	Learnt func() mail.AuthTrust
 	// DNS, if not nil, enables SPF, DKIM and DMARC checks of email that arrives directly from the
 	// internet.
@@ -97,7 +97,7 @@ var ErrLoop = errors.New("mail loop detected: too many hops")
 var errNoDepartment = errors.New("the desk has no department for new tickets; add one on the Departments page or with refdesk dept add")
 
 // Receive ingests one message and returns once it is committed. A duplicate creates no entry and
-// sets Again in the reply. After any error but ErrLoop the outcome is unknown, and the caller must
+// sets Replayed in the result. After any error but ErrLoop the outcome is unknown, and the caller must
 // retry.
 func (ib *Inbox) Receive(ctx context.Context, e Envelope, r io.Reader) (desk.Result, error) {
 	s, err := ib.newSpool(trace(e, ib.cfg.Domain, ib.cfg.Now()), r)

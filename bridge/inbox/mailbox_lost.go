@@ -162,7 +162,7 @@ func (b *Mailbox) isRecorded(ctx context.Context, c *imapConn, x messageInfo, st
 	return b.recognises(ctx, in.spool)
 }
 
-// reportLost stores the findings if they differ from the state. An admin may have decided during the
+// reportLost stores the results if they differ from the state. An admin may have decided during the
 // search: a pending import covers only the emails that they saw, and dismissed ones stay dismissed.
 func (b *Mailbox) reportLost(ctx context.Context) error {
 	before, err := b.readState(ctx)

@@ -62,7 +62,7 @@ type probe struct {
 	mail     *mail.Message // as it arrived
 }
 
-// Run tests the account. Errors are reported in the findings.
+// Run tests the account. Errors are reported in the results.
 func Run(ctx context.Context, a Account) desk.MailTestResult {
 	f := desk.MailTestResult{Account: a.ID}
 	transport := (&smtpclient.Route{Config: a.SMTP}).Connection()

@@ -67,7 +67,7 @@ func (n *Notifier) Change(targets []target.Target) {
 	n.targets = targets
 }
 
-// Notify queues an alarm for its targets. It does not block; an alarm is dropped when the queue is full.
+// Notify queues an alert for its targets. It does not block; an alert is dropped when the queue is full.
 func (n *Notifier) Notify(a Alert) {
 	n.mu.Lock()
 	defer n.mu.Unlock()

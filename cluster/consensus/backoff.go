@@ -5,8 +5,8 @@ package consensus
 import "time"
 
 const (
-	decayInterval = time.Minute // the count drops by one after each interval without a false alarm
-	maxAlarms     = 3           // cap on the count
+	decayInterval  = time.Minute // the count drops by one after each interval without a false alarm
+	maxFalseAlarms = 3           // cap on the count
 )
 
 // backoff computes the election timeout multiplier. A false alarm is a term that ended although its
@@ -24,17 +24,17 @@ func (b *backoff) add(term uint64, now time.Time) bool {
 	if term <= b.term {
 		return false
 	}
-	*b = backoff{count: min(b.alarms(now)+1, maxAlarms), term: term, last: now}
+	*b = backoff{count: min(b.falseAlarms(now)+1, maxFalseAlarms), term: term, last: now}
 	return true
 }
 
-// alarms returns how many false alarms still count.
-func (b *backoff) alarms(now time.Time) int {
+// falseAlarms returns how many false alarms still count.
+func (b *backoff) falseAlarms(now time.Time) int {
 	return max(0, b.count-int(now.Sub(b.last)/decayInterval))
 }
 
 // factor returns the timeout multiplier.
-func (b *backoff) factor(now time.Time) int { return 1 << max(0, b.alarms(now)-1) }
+func (b *backoff) factor(now time.Time) int { return 1 << max(0, b.falseAlarms(now)-1) }
 
 // untilDecay returns the time until the count next decays.
 func (b *backoff) untilDecay(now time.Time) time.Duration {

@@ -103,7 +103,7 @@ func (e *elections) leaderChanged(before, current string) {
 }
 
 // handle counts a false alarm. It ignores a deposed leader that reports long after it was replaced,
-// because no longer timeout would have prevented that election.
+// because a longer timeout would not have prevented that election.
 func (e *elections) handle(h termHint) {
 	if h.kind == deposedHint {
 		if h.from != e.leader && time.Since(e.leaderSince) > 2*e.baseTimeout {

@@ -4,7 +4,7 @@
 //
 // Followers forward commands to the leader (cluster/peer), which timestamps them and appends them
 // to the log. Every node applies committed entries to its SQLite database (cluster/store) with
-// desk.Apply. The caller gets its reply once the leader has applied the command. Only the leader
+// desk.Apply. The caller gets its result once the leader has applied the command. Only the leader
 // fires timers. To trace a command, read do.go, propose.go and state_machine.go.
 //
 // File replication and membership build on this package, which calls them through Host.

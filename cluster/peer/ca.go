@@ -35,7 +35,7 @@ type CA struct {
 // KeyPair is a certificate with its private key, both PEM; the key is PKCS #8.
 type KeyPair struct{ Cert, Key []byte }
 
-// NewCA creates an authority with a new P-256 key.
+// NewCA creates a CA with a new P-256 key.
 func NewCA(name string, now time.Time) (*CA, error) {
 	return selfSign(template(name, now, caYears))
 }
@@ -59,7 +59,7 @@ func selfSign(t *x509.Certificate) (*CA, error) {
 	return &CA{cert: cert, key: key}, err
 }
 
-// LoadCA reads an authority that Pair returned.
+// LoadCA reads a CA that Pair returned.
 func LoadCA(p KeyPair) (*CA, error) {
 	c, _ := pem.Decode(p.Cert)
 	k, _ := pem.Decode(p.Key)

@@ -20,7 +20,7 @@ var ErrUnsent = errors.New("peer: not sent")
 // node has it is unknown.
 var ErrBroken = errors.New("peer: connection broken")
 
-// Forward sends a command to another node and waits for the reply. Calls are multiplexed over one
+// Forward sends a command to another node and waits for the result. Calls are multiplexed over one
 // connection. The error wraps ErrUnsent, or is ErrBroken or ctx's error; the last two leave the
 // outcome unknown.
 func (p *Port) Forward(ctx context.Context, to string, r desk.Request) (wire.Reply, error) {

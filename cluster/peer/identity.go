@@ -22,7 +22,7 @@ type Identity struct {
 	roots  atomic.Pointer[trustedCAs]
 }
 
-// NewIdentity reads a node's certificate and the authority's, both PEM. The certificate must be
+// NewIdentity reads a node's certificate and the CA's, both PEM. The certificate must be
 // that of node id.
 func NewIdentity(id string, ca []byte, p KeyPair) (*Identity, error) {
 	return newIdentity(id, ca, p, false)
@@ -72,7 +72,7 @@ func (i *Identity) TrustAuthorities(others ...[]byte) error {
 	return nil
 }
 
-// Trusts reports whether the node's own certificate is from the authority with this fingerprint.
+// Trusts reports whether the node's own certificate is from the CA with this fingerprint.
 func (i *Identity) Trusts(fingerprint string) bool { return Fingerprint(i.caDER) == fingerprint }
 
 // Expired reports whether the node's certificate is past its end date.

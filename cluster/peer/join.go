@@ -179,7 +179,7 @@ func Fingerprint(der []byte) string {
 	return hex.EncodeToString(sum[:])
 }
 
-// Fingerprint returns the fingerprint of the authority's certificate.
+// Fingerprint returns the fingerprint of the CA's certificate.
 func (a *CA) Fingerprint() string { return Fingerprint(a.cert.Raw) }
 
 // NewRequest returns a DER certificate signing request for a node, and its PEM key. It generates a

@@ -67,7 +67,7 @@ type Config struct {
 	// Joining handles a join request. Its error text is shown on the joining machine. If it is nil,
 	// joins are not accepted.
 	Joining func(ctx context.Context, r JoinRequest) (JoinReply, error)
-	// Forwarded answers a command that another node forwards. It may block; many calls run at once.
+	// Forwarded answers a command that another node forwards. It may block; many calls run concurrently.
 	Forwarded func(ctx context.Context, from string, r wire.Request) wire.Reply
 	// Hinted is called with each hint from another node. It must not block.
 	Hinted func(from string, h wire.Hint)

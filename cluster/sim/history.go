@@ -9,7 +9,7 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// Ack is a patron's line that the desk has acknowledged.
+// Ack is a patron's message that the desk has acknowledged.
 type Ack struct {
 	Chat uint64
 	ID   string // client-generated message ID
@@ -19,8 +19,8 @@ type Ack struct {
 // Examine checks a node's records and returns all violations of these invariants:
 //
 //   - Each acknowledged message exists exactly once, with the acknowledged seq.
-//   - Event seqs are consecutive, and the seqs of a chat's lines increase.
-//   - A chat's lines are numbered 1 to n, and each has an event.
+//   - Event seqs are consecutive, and the seqs of a chat's messages increase.
+//   - A chat's messages are numbered 1 to n, and each has an event.
 //   - A chat has at most one owner at any seq, and its record agrees with the events.
 //
 // No events may have expired yet.

@@ -83,7 +83,7 @@ func indexesStale(c *conn) (bool, error) {
 	return same == 0, err
 }
 
-// fillBatchSize is how many records are read at once to fill an index.
+// fillBatchSize is how many records are read per batch to fill an index.
 const fillBatchSize = 500
 
 // fillIndexes builds the missing indexes of a table.

@@ -13,7 +13,7 @@ import (
 const readCacheSize = 2 << 20
 
 // readCache holds recently read or written records for all readers. Subscribers to an event tend to
-// read the same few: the chat, the line, the counters and their own account.
+// read the same few: the chat, the message, the counters and their own account.
 //
 // A reader's snapshot is identified by its applied index. A cached record is valid only for
 // snapshots from the record's index up to the last published commit.

@@ -236,12 +236,12 @@ func (q *initQuestions) freeHTTPPort() int {
 }
 
 func (q *initQuestions) askEmail(ctx context.Context) (err error) {
-	authority := "Let's Encrypt"
+	caName := "Let's Encrypt"
 	if q.hasCustomCA() {
-		authority = "The certificate authority"
+		caName = "The certificate authority"
 	}
 
-	fmt.Fprintf(q.out, "\n%s requires an email address. By providing yours, you agree to its terms.\n", authority)
+	fmt.Fprintf(q.out, "\n%s requires an email address. By providing yours, you agree to its terms.\n", caName)
 	q.Email, err = q.prompter.ask(ctx, emailQuestion, q.Email, parseEmail)
 	return err
 }

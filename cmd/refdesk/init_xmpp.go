@@ -67,13 +67,13 @@ func (q *initQuestions) shouldOfferACME() bool {
 
 // askACME leaves tls.cert alone, because the desk serves that file until the order succeeds.
 func (q *initQuestions) askACME(ctx context.Context) error {
-	authority := "Let's Encrypt"
+	caName := "Let's Encrypt"
 	if q.hasCustomCA() {
-		authority = "your certificate authority"
+		caName = "your certificate authority"
 	}
 
 	q.explain("XMPP clients bypass the reverse proxy, so the desk needs a certificate that they trust.\n" +
-		"It can obtain one from " + authority + ". By answering yes, you accept its terms.")
+		"It can obtain one from " + caName + ". By answering yes, you accept its terms.")
 	yes, err := q.askYesNo(ctx, "Should the desk obtain its own certificate?")
 	if yes {
 		q.Set = append(q.Set, "tls.acme.email="+q.Email)

@@ -10,8 +10,8 @@ func UnclosedTickets(x desk.UnclosedTickets) string {
 		" indefinitely, because retention starts only when a ticket is closed."
 }
 
-// ChatDeletionNotice tells staff why a chat will be deleted, and what a ticket would change. It returns "" for a
-// chat that is kept, and for a practice chat. dept may be nil.
+// ChatDeletionNotice tells staff why a chat will be deleted, and what a ticket would change. It
+// returns "" for a chat that is kept, and for a practice chat. dept may be nil.
 func ChatDeletionNotice(chat *desk.Chat, dept *desk.Department) string {
 	if !chat.NoStore || chat.Practice() {
 		return ""

@@ -163,7 +163,7 @@ func (t Target) Host() string {
 	return u.Host
 }
 
-// For reports whether a department's alarms go to the target.
+// For reports whether a department's alerts go to the target.
 func (t Target) For(department string) bool { return t.Department == "" || t.Department == department }
 
 // String describes the target for logs, without the secret part of its URL.

@@ -64,7 +64,8 @@ func Unwrap(text string) string {
 	return string(out) + text[copied:]
 }
 
-// markEnds returns a text of the same length, with a space wherever markup or a word directly follows a wrapper.
+// markEnds returns a text of the same length, with a space wherever markup or a word directly
+// follows a wrapper.
 func markEnds(text string) string {
 	return wrapperEnd.ReplaceAllStringFunc(text, func(match string) string {
 		kept := ""

@@ -16,7 +16,7 @@ type Alarm struct {
 	Networks []string `toml:"networks"`
 }
 
-// maxTargets limits the number of alarm targets.
+// maxTargets limits the number of alert targets.
 const maxTargets = 50
 
 // AlarmTargets parses Alarm.Targets.

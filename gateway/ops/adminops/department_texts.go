@@ -65,7 +65,7 @@ func parseNoticeEnd(d *desk.Department, end *desk.Time, input, field, notice str
 	return nil
 }
 
-// normalizeTexts trims a department's notices and texts, and unifies their line breaks.
+// normalizeTexts trims a department's greeting and other texts, and unifies their line breaks.
 func normalizeTexts(d *desk.Department) {
 	for _, t := range d.Texts() {
 		*t.Text = strings.TrimSpace(desk.NormalizeLineBreaks(*t.Text))

@@ -95,7 +95,7 @@ func (m Manager) PreviewCampusOnly(ctx context.Context) ([]*desk.Staff, error) {
 }
 
 // parseSetting converts user input to a setting's stored form. Validation errors refer to field,
-// and are worded for a form, where an empty field takes the place of "off".
+// and are worded for a form, where an empty field stands for "off".
 func parseSetting(s desk.SettingInfo, field, input string) (string, error) {
 	return parseSettingWithAdvice(s, field, input, strings.TrimSuffix(s.Bounds(), ", or "+desk.SettingOff))
 }

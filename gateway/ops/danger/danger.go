@@ -48,7 +48,7 @@ func blankOut(phrase string) string {
 	return blank
 }
 
-// maxRecent is the number of recent chat lines or ticket entries examined. They are joined into one
+// maxRecent is the number of recent chat messages or ticket entries examined. They are joined into one
 // text, newest first.
 const maxRecent = 30
 

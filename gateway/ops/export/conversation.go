@@ -24,7 +24,7 @@ type Conversation struct {
 	Ended      time.Time         `json:"ended,omitzero"`
 	Department string            `json:"department"`
 	State      string            `json:"state"`
-	Subject    string            `json:"subject"` // for a chat, the start of the patron's first line
+	Subject    string            `json:"subject"` // for a chat, the start of the patron's first message
 	Name       string            `json:"name"`
 	OtherNames []string          `json:"other_names,omitempty"` // only in a person's export
 	Email      string            `json:"email"`
@@ -32,7 +32,7 @@ type Conversation struct {
 	Channel    desk.Channel      `json:"-"`                // of a ticket, for the API
 	Staff      string            `json:"staff"`            // account of its last owner
 	Tags       []string          `json:"tags"`             // never nil, so that JSON always has a list
-	Fields     map[string]string `json:"fields,omitempty"` // closing fields
+	Fields     map[string]string `json:"fields,omitempty"` // custom fields
 	Rating     uint64            `json:"rating,omitzero"`  // 1 to 5
 	Comment    string            `json:"comment,omitempty"`
 	Page       string            `json:"page,omitempty"` // where the chat began
@@ -48,7 +48,7 @@ type Conversation struct {
 	attached []archiveFile // attachments and original emails, for archive exports
 }
 
-// Message is a line of a chat or an entry of a ticket.
+// Message is a chat message or a ticket entry.
 type Message struct {
 	At    time.Time `json:"at"`
 	From  desk.From `json:"from"`
@@ -64,7 +64,7 @@ type Message struct {
 	Subject string `json:"subject,omitempty"` // of a patron's email, if it is new to the ticket
 }
 
-// subjectRunes is how much of a chat's first line serves as its subject.
+// subjectRunes is how much of a chat's first message serves as its subject.
 const subjectRunes = 120
 
 // Kind defines how an export lists and reads chats or tickets. read returns nil to skip

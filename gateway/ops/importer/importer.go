@@ -39,7 +39,7 @@ type Kind struct {
 	Heads   []string       // column headings for Plan.Rows
 
 	plan func(ctx context.Context, d *Importer, f *File) (*Plan, error)
-	undo func(id string) desk.Command // repeated while the reply's Value is "more"
+	undo func(id string) desk.Command // repeated while the result's Value is "more"
 }
 
 // KindOf returns the description of k. Chats and tickets share one Kind.

@@ -83,7 +83,7 @@ func (d *Importer) Undo(ctx context.Context, kind desk.ImportKind, x AppliedImpo
 	return summary, err
 }
 
-// repeat commits c until its reply indicates that no work remains.
+// repeat commits c until its result indicates that no work remains.
 func (d *Importer) repeat(ctx context.Context, c desk.Command) error {
 	for {
 		result, err := d.Do(ctx, c)

@@ -58,7 +58,7 @@ func (w *Worker) follow(ctx context.Context) error {
 		return err
 	}
 
-	// Follow yields a first batch immediately.
+	// Subscribe yields a first batch immediately.
 	for _, err := range w.desk.Store.Subscribe(ctx, w.desk.Actor, desk.TopicImports(), from) {
 		if errors.Is(err, &desk.Error{Code: desk.TooOld}) {
 			return w.follow(ctx)
@@ -197,7 +197,7 @@ func (w *Worker) isKnownByID(ctx context.Context, i *desk.Import, f *conversatio
 	})
 }
 
-// importConversation imports conversation n if it is wanted, resuming after any lines that are already
+// importConversation imports conversation n if it is wanted, resuming after any messages that are already
 // stored. hasErasedRow keeps it out, unless this import has already counted it.
 func (w *Worker) importConversation(ctx context.Context, i *desk.Import, f *conversationfile.File, n int, hasErasedRow bool) error {
 	c, messages := withContentRef(f, n)
@@ -207,7 +207,7 @@ func (w *Worker) importConversation(ctx context.Context, i *desk.Import, f *conv
 		}
 	}
 
-	stored, err := w.countLines(ctx, i, n)
+	stored, err := w.countMessages(ctx, i, n)
 	if err != nil {
 		return err
 	}
@@ -256,8 +256,8 @@ func (w *Worker) importConversation(ctx context.Context, i *desk.Import, f *conv
 	return nil
 }
 
-// countLines returns the number of lines of conversation n that are already stored.
-func (w *Worker) countLines(ctx context.Context, i *desk.Import, n int) (stored int, err error) {
+// countMessages returns the number of messages of conversation n that are already stored.
+func (w *Worker) countMessages(ctx context.Context, i *desk.Import, n int) (stored int, err error) {
 	if i.Done == 0 {
 		return 0, nil // not a resumed import
 	}

@@ -50,7 +50,7 @@ var separateRE = regexp.MustCompile(`(?:^|[^\pL\pN_/@+-])@([\pL\pN][\pL\pM\pN._-
 var nameRE = regexp.MustCompile(`^[\pL\pM\pN._-]+(?:[ '’][\pL\pM\pN._-]+){0,3}`)
 
 // Notify sends a direct message to each colleague who is named as @name in a note and may
-// read it. saved is the reply to the command that stored the note. Repeating the call sends nothing
+// read it. saved is the result of the command that stored the note. Repeating the call sends nothing
 // new. It returns a warning for the author if a colleague was not notified, and "" otherwise.
 //
 // The message does not quote the note, because a copy would survive redaction and erasure.

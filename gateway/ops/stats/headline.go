@@ -12,7 +12,7 @@ import (
 // targetPercent is the share of chats that should be claimed within the department's deadline.
 const targetPercent = 80
 
-// measure is a figure that can be computed for any group of questions.
+// measure is a statistic that can be computed for any group of questions.
 type measure struct {
 	Column
 	better int // 1 if more is better, -1 if less is, 0 if neither
@@ -51,7 +51,7 @@ var (
 	}
 )
 
-// Headline is one of the figures at the top of the page.
+// Headline is one of the statistics at the top of the page.
 type Headline struct {
 	Name  string
 	Value Value
@@ -64,7 +64,7 @@ type Headline struct {
 	Before string // "from 1,214", or why there is no Change
 }
 
-// Headlines returns the main figures, compared with baseline unless it is nil. If partial is set,
+// Headlines returns the main statistics, compared with baseline unless it is nil. If partial is set,
 // the records cover only part of the baseline period, so counts are not compared.
 func (r *Report) Headlines(baseline *Tally, partial bool) (all []Headline) {
 	for _, m := range headlineMeasures {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package stats computes what the Statistics page shows: headline figures, breakdowns, charts and
-// the annual summary. docs/admin/statistics.md defines the figures.
+// Package stats computes what the Statistics page shows: headline statistics, breakdowns, charts and
+// the annual summary. docs/admin/statistics.md defines the statistics.
 //
 // There are no stored counters. A report makes one pass over desk.Reader.EachQuestionStats, so later
 // tags, merges, imports and changes of time zone apply to past periods too.
@@ -25,7 +25,7 @@ type Query struct {
 	Staff  string           // "" = all
 }
 
-// Report holds a period's figures, in total and broken down.
+// Report holds a period's statistics, in total and broken down.
 type Report struct {
 	All          Tally
 	Unclassified Unclassified
@@ -48,7 +48,7 @@ type Report struct {
 	byStaff      map[string]*Tally
 }
 
-// step holds the figures of one day or month.
+// step holds the statistics of one day or month.
 type step struct {
 	Tally
 	series [len(seriesNames)]int
@@ -198,7 +198,7 @@ func tallyOf(groups map[string]*Tally, name string) *Tally {
 	return t
 }
 
-// Staff returns the accounts that have figures in the period, sorted by name.
+// Staff returns the accounts that have statistics in the period, sorted by name.
 func (r *Report) Staff(name func(account string) string) (accounts []string) {
 	for account := range r.byStaff {
 		accounts = append(accounts, account)

@@ -100,7 +100,7 @@ func (r *Report) stepRow(date time.Time) Row {
 	return Row{Name: date.Format("Mon 2 Jan"), csvName: date.Format(time.DateOnly)}
 }
 
-// OverTime returns the figures by day or month, including those without questions.
+// OverTime returns the statistics by day or month, including those without questions.
 func (r *Report) OverTime() *Table {
 	t := NewTable("periods", "Questions per day", "Day", seriesNames[:]...)
 	if r.query.Period.Monthly() {
@@ -117,7 +117,7 @@ func (r *Report) OverTime() *Table {
 	return t
 }
 
-// ByDepartment returns the figures of each department that had questions, busiest first.
+// ByDepartment returns the statistics of each department that had questions, busiest first.
 func (r *Report) ByDepartment(name func(id string) string) *Table {
 	measures := append(slices.Clone(headlineMeasures), meanRating)
 	t := &Table{ID: "departments", Title: "By department", Of: "Department", Columns: columnsOf(measures)}
@@ -129,7 +129,7 @@ func (r *Report) ByDepartment(name func(id string) string) *Table {
 	return t
 }
 
-// ByStaff returns the figures of each staff member, sorted by name. Waits and missed chats belong
+// ByStaff returns the statistics of each staff member, sorted by name. Waits and missed chats belong
 // to the team and are left out.
 func (r *Report) ByStaff(name func(account string) string) *Table {
 	measures := []measure{questions, chats, medianDuration, meanRating, tickets, medianFirstReply}

@@ -8,7 +8,7 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// Tally holds the figures of a group of questions.
+// Tally holds the statistics of a group of questions.
 type Tally struct {
 	Questions int
 	Tickets   int // including follow-ups

@@ -21,7 +21,7 @@ const (
 	tenths
 )
 
-// Value is one figure. The zero Value means that there is nothing to compute it from.
+// Value is one statistic. The zero Value means that there is nothing to compute it from.
 type Value struct {
 	unit unit
 	n    int

@@ -49,7 +49,7 @@ func (o Ops) Resend(ctx context.Context, e desk.EntryRef, to []string) (desk.Res
 	return o.Commit(ctx, "", &desk.ResendEntry{Ticket: e.Ticket, Entry: e.Entry, To: to})
 }
 
-// Split starts a new ticket from a message. The reply's Ticket is its number.
+// Split starts a new ticket from a message. The result's Ticket is its number.
 func (o Ops) Split(ctx context.Context, e desk.EntryRef) (desk.Result, error) {
 	return o.Commit(ctx, "", &desk.SplitTicket{Ticket: e.Ticket, Entry: e.Entry})
 }

@@ -15,7 +15,7 @@ import (
 // Forward is the first message of a forward, with what it includes.
 type Forward desk.ForwardTicket
 
-// Forward starts a side conversation with a team outside the desk. The reply's Ticket is its number.
+// Forward starts a side conversation with a team outside the desk. The result's Ticket is its number.
 func (o Ops) Forward(ctx context.Context, x Forward) (desk.Result, error) {
 	if err := o.checkAddresses(ctx, x.To...); err != nil {
 		return desk.Result{}, err

@@ -8,7 +8,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// Linked returns the separate tickets that are linked to t or to one merged into it, if the reader may see them.
+// Linked returns the separate tickets that are linked to t or to one merged into it, if the reader
+// may see them.
 func Linked(rd desk.Reader, t *desk.Ticket) (linked []*desk.Ticket) {
 	numbers := slices.Clone(t.Links)
 	for _, n := range t.Parts {

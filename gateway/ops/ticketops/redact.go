@@ -72,8 +72,8 @@ func RedactionWarning(rd desk.Reader, item string) string {
 	return wording.SoleOriginals(rd.SoleOriginalsDeletedBy(x))
 }
 
-// Redact permanently removes either a word from a ticket, or the RedactionItem with an ID. Mistakes in
-// the input are a RedactionProblem. choice selects the matches of a word.
+// Redact permanently removes either a word from a ticket, or the RedactionItem with an ID.
+// Validation errors in the input are a RedactionProblem. choice selects the matches of a word.
 func (o Ops) Redact(ctx context.Context, ticket uint64, word, item string, choice redaction.Choice) (desk.Result, error) {
 	x := &desk.RedactTicket{Ticket: ticket, Word: strings.TrimSpace(word), WholeWords: !choice.InWords, ThisTicket: choice.ThisTicket}
 	if (x.Word == "") == (item == "") {

@@ -25,7 +25,7 @@ func DangerFirst[T any](items []T, inDanger func(T) bool) []T {
 	return append(first, rest...)
 }
 
-// ticketBatchSize is how many tickets WaitingTickets reads at once.
+// ticketBatchSize is how many tickets WaitingTickets reads per batch.
 const ticketBatchSize = 500
 
 // WaitingTickets yields all waiting tickets that match f, oldest first.

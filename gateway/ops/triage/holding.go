@@ -81,7 +81,7 @@ type Patron struct {
 	Waiting     bool // for an answer
 }
 
-// recentMessages is how many lines ReadPatron searches for the patron's last message.
+// recentMessages limits how far back ReadPatron searches for the patron's last message.
 const recentMessages = 5
 
 // ReadPatron describes a chat's patron for IsHolding.

@@ -166,7 +166,7 @@ func (g *generator) patron(language string) (name, email string) {
 	return name, email
 }
 
-// dialogue returns the lines of a script, often with a greeting and thanks added.
+// dialogue returns the messages of a script, often with a greeting and thanks added.
 func (g *generator) dialogue(s script) []string {
 	lines := strings.Split(strings.TrimSpace(s.Text), "\n")
 	if s.Language != "" {

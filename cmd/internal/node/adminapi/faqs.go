@@ -17,7 +17,7 @@ import (
 	"refdesk/gateway/ops/importer"
 )
 
-// PageArgs are the arguments of "faq list" and "canned list".
+// PageArgs are the arguments of the "faq list" and "canned list" commands.
 type PageArgs struct{ After string } // slug or name to continue after; empty for the first page
 
 // FAQListResult is a page of FAQs, sorted by slug. More is set unless it is the last page.

@@ -13,7 +13,8 @@ import (
 	"refdesk/cmd/internal/config"
 )
 
-// The mistakes in this file don't keep a node from starting. Both check and status report them.
+// The configuration problems in this file don't keep a node from starting. Both check and status
+// report them.
 
 // Secrets reports the password files of enabled features that are unreadable or empty.
 func Secrets(cfg config.Config) (problems config.Problems) {

@@ -80,7 +80,7 @@ func (p *patron) connect() error {
 // reconnect retries connect until it succeeds, as the widget does.
 func (p *patron) reconnect() error { return retry(100*time.Millisecond, p.connect) }
 
-// sendMessage sends line n.
+// sendMessage sends message n.
 func (p *patron) sendMessage(n int) error {
 	return p.write(`{"type":"message","id":"` + messageID(n) + `","text":"` + textOf(n) + `"}`)
 }
@@ -99,7 +99,7 @@ func numberOf(frame []byte) int {
 	return n
 }
 
-// history calls found for each line of the chat on a node.
+// history calls found for each message of the chat on a node.
 func (p *patron) history(base string, found func(int)) error {
 	req, err := http.NewRequest(http.MethodGet, base+"/api/v1/chats/"+p.chat+"/events?after=0", nil)
 	if err != nil {

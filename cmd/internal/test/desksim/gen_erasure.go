@@ -62,7 +62,7 @@ func (s *simulation) redactWhileComposing() {
 	s.asNode(rendered)
 }
 
-// importAndErase imports a row whose ID and start time recur, and may erase it between two lines or at
+// importAndErase imports a row whose ID and start time recur, and may erase it between two messages or at
 // the end.
 func (s *simulation) importAndErase() {
 	id := s.newID()

@@ -21,7 +21,7 @@ type model struct {
 	mails   map[uint64]*reply   // by MailOut.ID
 	spam    map[uint64][]string // by ticket: the departments in which staff marked it as spam
 
-	chatAnswers  map[desk.EntryRef]bool // the chat lines that were answers when they were sent
+	chatAnswers  map[desk.EntryRef]bool // the chat messages that were answers when they were sent
 	erasedPeople map[string]bool        // by email address
 	owners       *owners
 	originals    []original
@@ -53,7 +53,7 @@ const (
 // debt is something that staff have to deal with.
 type debt struct {
 	kind    debtKind
-	at      desk.EntryRef // for a chat, its number and line
+	at      desk.EntryRef // for a chat, its number and message
 	from    string        // the address that is owed an answer; "" = the ticket's requester
 	answers []answer
 	cause   *reply // set if undoing this reply cancels the debt
@@ -232,7 +232,7 @@ func (m *model) decide(o outcome) {
 	}
 }
 
-// snooze puts off the debts that a thread has now.
+// snooze defers the debts that a thread has now.
 func (m *model) snooze(ticket uint64) {
 	for _, d := range m.debts {
 		if m.inThread(d, ticket) {

@@ -4,7 +4,7 @@ package desksim
 
 import "refdesk/cluster/desk"
 
-// updateChats adds a debt for each line from a patron, and applies the decisions about chats.
+// updateChats adds a debt for each message from a patron, and applies the decisions about chats.
 func (m *model) updateChats(o outcome) {
 	settle := func(chat uint64) {
 		m.settle(func(d *debt) bool { return d.kind == chatQuestion && d.at.Ticket == chat })

@@ -83,7 +83,7 @@ func (p *rightParty) before(request desk.Request) {
 		if x.Timer.Kind == desk.TimerAnswer {
 			p.pending = p.chatGrant(x.Timer.Chat)
 		}
-	case *desk.CorrectChatMessage: // the line's email may not have been composed yet
+	case *desk.CorrectChatMessage: // the message's email may not have been composed yet
 		p.pending = grant{x.Text, p.chatGrant(x.Chat).to}
 	case *desk.SetContact:
 		if request.Actor.Kind != desk.PatronKind {

@@ -115,7 +115,7 @@ func (s *simulation) do(actor desk.Actor, command desk.Command) (desk.Result, *d
 	return s.apply(desk.Request{Actor: actor, Command: command})
 }
 
-// asNode applies one of a node's own commands. The reply is empty if it is refused.
+// asNode applies one of a node's own commands. The result is empty if it is refused.
 func (s *simulation) asNode(command desk.Command) desk.Result {
 	result, _ := s.do(nodeActor, command)
 	return result

@@ -79,7 +79,8 @@ func (s *simulation) subject() string {
 	return oneOf(s, "Renewals", "Re: Renewals", "Fwd: Renewals", "A book for Ada Byron", "Öffnungszeiten")
 }
 
-// text returns a message. In an untidy log, many contain something that masking, redaction or erasure looks for.
+// text returns a message. In an untidy log, many contain something that masking, redaction or
+// erasure looks for.
 func (s *simulation) text() string {
 	if !s.untidy {
 		return s.marker(textMarker) + maybe(s, "?")
