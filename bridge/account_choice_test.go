@@ -135,7 +135,7 @@ func TestLibraryRepliesWaitForItsDisabledAccount(t *testing.T) {
 	}
 }
 
-func TestChatLetterLeavesFromItsLibrary(t *testing.T) {
+func TestChatSystemMailIsSentFromItsLibrary(t *testing.T) {
 	const patron = "alice@patron.test"
 	r := newRig(t)
 	pass := r.manualSender(false)

@@ -110,7 +110,7 @@ func TestOAuthOnlyMailbox(t *testing.T) {
 	r.waitForState(ticket, 2, desk.OutSent)
 	testenv.Eventually(t, "all is well", func() bool { return r.accountStatus("help").Problem == "" })
 	testenv.Eventually(t, "the mailbox is read", func() bool { return isReading(r.b, "help") })
-	r.post.Inject("alice@patron.test", m.ReplyTo[0].Addr, letter("1", "The red one.", "To: "+m.ReplyTo[0].Addr, "Subject: Re: "+m.Subject))
+	r.post.Inject("alice@patron.test", m.ReplyTo[0].Addr, patronEmail("1", "The red one.", "To: "+m.ReplyTo[0].Addr, "Subject: Re: "+m.Subject))
 	if e := r.waitForEntries(ticket, 3); e.Text != "The red one." {
 		t.Errorf("the answer is %+v", e)
 	}

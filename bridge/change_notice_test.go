@@ -40,7 +40,7 @@ func TestChangeNotices(t *testing.T) {
 		r.b.writeChangeNotices(t.Context())
 	}
 
-	if got := r.letters(); len(got) != 2 || got["ana@staff.example"] != 1 || got["lima@staff.example"] != 1 {
+	if got := r.systemMailCounts(); len(got) != 2 || got["ana@staff.example"] != 1 || got["lima@staff.example"] != 1 {
 		t.Fatalf("mails: %v", got)
 	}
 

@@ -18,7 +18,7 @@ func TestQuoteComesLast(t *testing.T) {
 			ticket := r.desk.Ask("Alice", "alice@patron.test", "May I renew?")
 			r.b.composePending(t.Context())
 			ack, _ := r.parsed(ticket, 2)
-			_, err := r.b.inbox.Receive(t.Context(), envelope(), strings.NewReader(letter("1", "The red one.", "To: help@desk.test", "Subject: Books", "In-Reply-To: "+ack.MessageID)))
+			_, err := r.b.inbox.Receive(t.Context(), envelope(), strings.NewReader(patronEmail("1", "The red one.", "To: help@desk.test", "Subject: Books", "In-Reply-To: "+ack.MessageID)))
 			if err != nil {
 				t.Fatal(err)
 			}

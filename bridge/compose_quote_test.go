@@ -16,7 +16,7 @@ func TestDepartmentCanDisableQuoting(t *testing.T) {
 	ticket := r.desk.Ask("Alice", "alice@patron.test", "May I renew?")
 	r.b.composePending(t.Context())
 	ack, _ := r.parsed(ticket, 2)
-	in := letter("1", "The red one.", "To: help@desk.test", "Subject: Books", "In-Reply-To: "+ack.MessageID)
+	in := patronEmail("1", "The red one.", "To: help@desk.test", "Subject: Books", "In-Reply-To: "+ack.MessageID)
 	if _, err := r.b.inbox.Receive(t.Context(), envelope(), strings.NewReader(in)); err != nil {
 		t.Fatal(err)
 	}

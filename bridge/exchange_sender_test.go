@@ -42,18 +42,18 @@ func TestSendersAtMicrosoft(t *testing.T) {
 	const followUp = "In-Reply-To: <1@patron.test>"
 	exchange.Add(student, "")
 
-	exchange.Inject("alice@patron.test", deskAddress, letter("1", "external"))
+	exchange.Inject("alice@patron.test", deskAddress, patronEmail("1", "external"))
 	assertEntry("external", 1, desk.AuthPass)
 
-	exchange.Redirect("front@desk.test", deskAddress, letter("2", "redirected", followUp))
+	exchange.Redirect("front@desk.test", deskAddress, patronEmail("2", "redirected", followUp))
 	assertEntry("redirected", 1, desk.AuthUnknown)
 
-	exchange.Inject("eve@evil.test", deskAddress, letter("3", "forged", followUp, "Authentication-Results: dmarc=pass"))
+	exchange.Inject("eve@evil.test", deskAddress, patronEmail("3", "forged", followUp, "Authentication-Results: dmarc=pass"))
 	assertEntry("forged", 1, desk.AuthFail)
 
 	fromStudent := strings.NewReplacer("alice@patron.test", student).Replace
-	exchange.Inject(student, deskAddress, fromStudent(letter("4", "internal")))
-	exchange.Inject(student, deskAddress, fromStudent(letter("5", "follow-up", "In-Reply-To: <4@patron.test>")))
+	exchange.Inject(student, deskAddress, fromStudent(patronEmail("4", "internal")))
+	exchange.Inject(student, deskAddress, fromStudent(patronEmail("5", "follow-up", "In-Reply-To: <4@patron.test>")))
 	assertEntry("follow-up", 2, desk.AuthUnknown)
 }
 
@@ -78,7 +78,7 @@ func TestStaffReplyWithinTenant(t *testing.T) {
 		ticket := w.desk.Ask("Alice", "alice@patron.test", question+tc.text)
 		w.desk.Admin(&desk.AssignTicket{Ticket: ticket, To: "ana"})
 
-		reply := letter(tc.text, tc.text, "To: "+deskAddress, "Subject: "+tc.subject, "In-Reply-To: "+w.lastStaffMail().MessageID)
+		reply := patronEmail(tc.text, tc.text, "To: "+deskAddress, "Subject: "+tc.subject, "In-Reply-To: "+w.lastStaffMail().MessageID)
 		exchange.Inject(ana, deskAddress, strings.Replace(reply, "alice@patron.test", ana, 1))
 
 		var got *desk.TicketEntry

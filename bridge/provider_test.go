@@ -75,9 +75,9 @@ func (o *office) trouble() (why string) {
 // who signed in is untouched.
 func TestSharedMailboxAtMicrosoft(t *testing.T) {
 	o := newOffice(t)
-	o.exchange.Drop("ana@desk.test", "", letter("1", "Dinner?", "Subject: Private"))
+	o.exchange.Drop("ana@desk.test", "", patronEmail("1", "Dinner?", "Subject: Private"))
 	for _, subject := range []string{"One", "Two", "Three", "Four", "=?utf-8?q?F=C3=BCnf?=", "Six"} {
-		o.exchange.Drop("desk@desk.test", "", letter(subject, "?", "Subject: "+subject))
+		o.exchange.Drop("desk@desk.test", "", patronEmail(subject, "?", "Subject: "+subject))
 	}
 
 	v, err := o.b.ViewMailbox(t.Context(), boss, "help")
@@ -218,7 +218,7 @@ func TestGoogleSignInMethods(t *testing.T) {
 // Messages in the junk folder never become tickets, so the account test reports their number.
 func TestJunkIsCounted(t *testing.T) {
 	o := newOffice(t)
-	o.exchange.Drop("desk@desk.test", "Junk Email", letter("1", "Where are the maps?"), letter("2", "Cheap pills"))
+	o.exchange.Drop("desk@desk.test", "Junk Email", patronEmail("1", "Where are the maps?"), patronEmail("2", "Cheap pills"))
 	if err := o.b.accounts.reload(t.Context()); err != nil {
 		t.Fatal(err)
 	}

@@ -64,8 +64,8 @@ func (r *serverRig) waitForMail(name string, n int) *mail.Message {
 	return mail.Parse(r.t.Context(), strings.NewReader(all[len(all)-1]))
 }
 
-// letter returns a message from alice.
-func letter(id, text string, more ...string) string {
+// patronEmail returns a message from alice.
+func patronEmail(id, text string, more ...string) string {
 	return strings.Join(append(more, "From: Alice <alice@patron.test>", "Date: "+time.Now().Format(time.RFC1123Z), "Message-ID: <"+id+"@patron.test>"), "\r\n") +
 		"\r\n\r\n" + strings.ReplaceAll(text, "\n", "\r\n") + "\r\n"
 }
@@ -93,18 +93,18 @@ func TestThroughPostfixAndDovecot(t *testing.T) {
 	}
 
 	// By the address alone, with all ids gone and another subject.
-	r.post.Inject("alice@patron.test", m.ReplyTo[0].Addr, letter("1", "By the address.", "To: "+m.ReplyTo[0].Addr, "Subject: something else"))
+	r.post.Inject("alice@patron.test", m.ReplyTo[0].Addr, patronEmail("1", "By the address.", "To: "+m.ReplyTo[0].Addr, "Subject: something else"))
 	if e := r.waitForEntries(ticket, 3); e.Text != "By the address." || e.Held != "" {
 		t.Errorf("by the address: %+v", e)
 	}
 	// By the id alone, to the plain address.
-	r.post.Inject("alice@patron.test", "help@desk.test", letter("2", "By the id.\n\nOn Monday, 7 September 2026 at 10:00 Main Library <help@desk.test> wrote:\n> quoted", "To: help@desk.test", "Subject: x", "In-Reply-To: "+m.MessageID))
+	r.post.Inject("alice@patron.test", "help@desk.test", patronEmail("2", "By the id.\n\nOn Monday, 7 September 2026 at 10:00 Main Library <help@desk.test> wrote:\n> quoted", "To: help@desk.test", "Subject: x", "In-Reply-To: "+m.MessageID))
 	if e := r.waitForEntries(ticket, 4); e.Text != "By the id." || e.Held != "" {
 		t.Errorf("by the id: %+v", e)
 	}
 	// By the reference to the patron's own mail, from somebody who has no part in the ticket: staff
 	// decide about him.
-	r.post.Inject("bob@patron.test", "help@desk.test", strings.Replace(letter("3", "Me too.", "To: help@desk.test", "Subject: x", "In-Reply-To: <1@patron.test>"), "Alice <alice@", "Bob <bob@", 1))
+	r.post.Inject("bob@patron.test", "help@desk.test", strings.Replace(patronEmail("3", "Me too.", "To: help@desk.test", "Subject: x", "In-Reply-To: <1@patron.test>"), "Alice <alice@", "Bob <bob@", 1))
 	testenv.Eventually(t, "all are filed", func() bool { return len(r.box.Mails("desk", "Refdesk/Done")) == 3 })
 	if e := r.waitForEntries(ticket, 5); e.Text != "Me too." || e.Held != desk.HeldUnknownSender || len(r.desk.Tickets()) != 1 {
 		t.Errorf("somebody else in the thread: %+v, %d tickets", e, len(r.desk.Tickets()))
@@ -207,7 +207,7 @@ func TestListenerBehindPostfix(t *testing.T) {
 				}
 				return nil
 			})
-			r.post.Inject("alice@patron.test", m.ReplyTo[0].Addr, letter("1", "Yes.", "To: x@y.example", "Subject: x"))
+			r.post.Inject("alice@patron.test", m.ReplyTo[0].Addr, patronEmail("1", "Yes.", "To: x@y.example", "Subject: x"))
 			tries := 0
 			testenv.Eventually(t, "Postfix tries again", func() bool {
 				tries++
@@ -232,7 +232,7 @@ func TestLargeMailThroughPostfix(t *testing.T) {
 	r.startBridge()
 	line := strings.Repeat("QUJD", 19) + "\r\n"
 	body := strings.Repeat(line, 24<<20/len(line))
-	r.post.Inject("alice@patron.test", "help@desk.test", letter("1", "", "To: help@desk.test", "Subject: Scan", "MIME-Version: 1.0", "Content-Type: multipart/mixed; boundary=a")+
+	r.post.Inject("alice@patron.test", "help@desk.test", patronEmail("1", "", "To: help@desk.test", "Subject: Scan", "MIME-Version: 1.0", "Content-Type: multipart/mixed; boundary=a")+
 		"--a\r\n\r\nSee the scan.\r\n--a\r\nContent-Type: application/pdf\r\nContent-Transfer-Encoding: base64\r\nContent-Disposition: attachment; filename=scan.pdf\r\n\r\n"+body+"--a--\r\n")
 	testenv.Eventually(t, "it is a ticket", func() bool { return len(r.desk.Tickets()) == 1 })
 	e := r.desk.Entries(1)[0]

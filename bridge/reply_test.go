@@ -79,13 +79,13 @@ func TestReplyIsRefused(t *testing.T) {
 	}
 }
 
-func TestLettersNeedAServer(t *testing.T) {
+func TestSystemMailNeedsServer(t *testing.T) {
 	r := newRig(t)
 	if err := r.b.Send(t.Context(), desk.SystemMail{To: "ben@staff.example", Subject: "Welcome", Text: "https://desk.test/invite/x"}); !errors.Is(err, ErrCaptured) {
-		t.Errorf("got %v; a letter that nobody sends has to be shown where it was written", err)
+		t.Errorf("got %v, want ErrCaptured", err)
 	}
 	if _, captured, err := r.b.MailProblem(t.Context()); err != nil || !captured {
-		t.Errorf("a desk without a server says that letters leave it: %v", err)
+		t.Errorf("got captured %v, error %v; want true without a server", captured, err)
 	}
 
 	s := &scripted{}
@@ -114,13 +114,13 @@ func TestLettersNeedAServer(t *testing.T) {
 
 	r.b.accounts.forAddress("help@desk.test").setSendProblem("nobody answers there", false)
 	if why, _ := how(); why != "nobody answers there" {
-		t.Errorf("a moment ago no mail left, and letters are said to be kept by %q", why)
+		t.Errorf("got mail problem %q, want the last send error", why)
 	}
 	if _, err := r.b.propose(t.Context(), &desk.ReportMailAccount{Account: desk.ConfiguredMail, Problem: "the password is wrong", Permanent: true}); err != nil {
 		t.Fatal(err)
 	}
 	if why, _ := how(); why != "the password is wrong" {
-		t.Errorf("letters are said to be kept by %q", why)
+		t.Errorf("got mail problem %q, want the stored problem", why)
 	}
 
 	if err := r.b.Send(t.Context(), desk.SystemMail{To: "ben\r\nBcc: x@staff.example"}); !errors.Is(err, &desk.Error{Code: desk.Invalid}) {

@@ -43,7 +43,7 @@ func TestRoundTrip(t *testing.T) {
 				}
 			}
 
-			w.inject("alice@patron.test", deskAddress, letter("question", "May I renew a book?", "To: "+deskAddress, "Subject: Renewals"))
+			w.inject("alice@patron.test", deskAddress, patronEmail("question", "May I renew a book?", "To: "+deskAddress, "Subject: Renewals"))
 			w.waitForEntries(1, 1)
 			receipt := w.waitForMail("alice@patron.test", 1)
 			if receipt.FromAddress().Addr != deskAddress {
@@ -58,16 +58,16 @@ func TestRoundTrip(t *testing.T) {
 
 			reply := []string{"To: " + answer.ReplyTo[0].Addr, "Subject: Re: " + answer.Subject, "In-Reply-To: " + answer.MessageID}
 			last := len(w.desk.Entries(1)) // before the reply goes out: the desk may have it at once
-			w.inject("alice@patron.test", answer.ReplyTo[0].Addr, letter("reply", "The red one.", reply...))
+			w.inject("alice@patron.test", answer.ReplyTo[0].Addr, patronEmail("reply", "The red one.", reply...))
 			if e := w.waitForEntries(1, last+1); e.Text != "The red one." || e.Held != "" {
 				t.Errorf("the reply became %+v", e)
 			}
-			w.inject("alice@patron.test", answer.ReplyTo[0].Addr, letter("file", "--a\n\nHere is its cover.\n--a\nContent-Type: image/png\nContent-Disposition: attachment; filename=cover.png\nContent-Transfer-Encoding: base64\n\niVBORw0KGgo=\n--a--",
+			w.inject("alice@patron.test", answer.ReplyTo[0].Addr, patronEmail("file", "--a\n\nHere is its cover.\n--a\nContent-Type: image/png\nContent-Disposition: attachment; filename=cover.png\nContent-Transfer-Encoding: base64\n\niVBORw0KGgo=\n--a--",
 				append(reply, "MIME-Version: 1.0", "Content-Type: multipart/mixed; boundary=a")...))
 			if e := w.waitForEntries(1, last+2); e.Text != "Here is its cover." || len(e.Files) != 1 || e.Files[0].Name != "cover.png" {
 				t.Errorf("the file became %+v", e)
 			}
-			w.inject("alice@patron.test", answer.ReplyTo[0].Addr, letter("away", "I am away until Monday.", append(reply, "Auto-Submitted: auto-replied", "X-Auto-Response-Suppress: All")...))
+			w.inject("alice@patron.test", answer.ReplyTo[0].Addr, patronEmail("away", "I am away until Monday.", append(reply, "Auto-Submitted: auto-replied", "X-Auto-Response-Suppress: All")...))
 			if e := w.waitForEntries(1, last+3); !e.Auto {
 				t.Errorf("the absence note became %+v", e)
 			}
@@ -103,7 +103,7 @@ func TestRoundTripWithFaults(t *testing.T) {
 			goesOn := func(after string) {
 				t.Helper()
 				n++
-				w.inject("alice@patron.test", deskAddress, letter(fmt.Sprint(n), after, "To: "+deskAddress, "Subject: "+after))
+				w.inject("alice@patron.test", deskAddress, patronEmail(fmt.Sprint(n), after, "To: "+deskAddress, "Subject: "+after))
 				if e := w.waitForEntries(uint64(n), 1); e.Text != after {
 					t.Errorf("after %s, the ticket is %+v", after, e)
 				}

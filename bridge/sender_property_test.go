@@ -186,7 +186,7 @@ func (w *sendingWorld) reply() {
 func (w *sendingWorld) receive() {
 	id := fmt.Sprint("q", w.random.Uint32())
 	w.t.Log("receive", id)
-	w.servers[0].Inject("alice@patron.test", w.addresses[0], letter(id, id, "To: "+w.addresses[0], "Subject: "+id))
+	w.servers[0].Inject("alice@patron.test", w.addresses[0], patronEmail(id, id, "To: "+w.addresses[0], "Subject: "+id))
 	if w.reader == nil {
 		return
 	}

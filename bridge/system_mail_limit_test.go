@@ -13,8 +13,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// letters counts the queued letters by recipient.
-func (r *rig) letters() map[string]int {
+// systemMailCounts counts the queued system emails by recipient.
+func (r *rig) systemMailCounts() map[string]int {
 	r.t.Helper()
 	out := map[string]int{}
 	err := r.b.view(r.t.Context(), func(rd desk.Reader) error {
@@ -32,7 +32,7 @@ func (r *rig) letters() map[string]int {
 
 // QueueOnce deduplicates by ID and allows three emails per recipient per day, ignoring case and plus
 // tags.
-func TestLetterRateLimit(t *testing.T) {
+func TestSystemMailRateLimit(t *testing.T) {
 	r := newRig(t)
 	send := func(id, to string) error {
 		return r.b.QueueOnce(t.Context(), desk.SystemMail{ID: id, To: to, Subject: "Your chat", Text: "https://desk.test/transcript/x"})
@@ -65,7 +65,7 @@ func TestLetterRateLimit(t *testing.T) {
 		}
 	}
 
-	got := r.letters()
+	got := r.systemMailCounts()
 	if got["noor@example.org"] != 2 || got["Noor@Example.org"] != 1 || got["noor+library@example.org"] != 1 || got["ida@example.org"] != 1 || len(got) != 4 {
 		t.Errorf("queued: %v", got)
 	}
@@ -81,7 +81,7 @@ func TestLetterRateLimit(t *testing.T) {
 }
 
 // Concurrent calls neither exceed the daily limit nor queue an email twice.
-func TestLetterRateLimitConcurrent(t *testing.T) {
+func TestSystemMailRateLimitConcurrent(t *testing.T) {
 	r := newRig(t)
 	var wg sync.WaitGroup
 	for i := range 100 {
@@ -106,7 +106,7 @@ func TestLetterRateLimitConcurrent(t *testing.T) {
 			ids[m.MessageID] = true
 		}
 		if len(due) != maxSystemMailsPerDay || len(ids) != maxSystemMailsPerDay {
-			t.Errorf("%d letters with %d ids", len(due), len(ids))
+			t.Errorf("got %d emails with %d IDs", len(due), len(ids))
 		}
 		return nil
 	})

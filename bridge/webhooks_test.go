@@ -35,7 +35,7 @@ type listener struct {
 type heard struct {
 	ID   string
 	Type string
-	Kind string // of alarms for programs without a secret
+	Kind string // of alerts for programs without a secret
 	Data struct {
 		Chat, Ticket, Channel, Text, Subject, Summary, URL string
 		Helped                                             bool
@@ -292,7 +292,7 @@ func TestConfiguredAlertsUseWebhookQueue(t *testing.T) {
 		t.Errorf("event = %+v, want kind \"nodes\"", h)
 	}
 	if len(l.got) > 0 {
-		t.Error("an alarm came twice")
+		t.Error("an alert was sent twice")
 	}
 }
 

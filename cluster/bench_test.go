@@ -64,10 +64,10 @@ func post(n int64) desk.Request {
 	}
 }
 
-// BenchmarkLines is patrons' lines acknowledged by a majority, over desks of one and three nodes in
-// this process, and as a peer the same commands applied to a bare SQLite file that syncs at each
+// BenchmarkChatMessages measures patron messages committed by a majority, on one and three nodes in
+// this process. The baseline is the same commands applied to a bare SQLite file that syncs at each
 // commit.
-func BenchmarkLines(b *testing.B) {
+func BenchmarkChatMessages(b *testing.B) {
 	for _, nodes := range []int{1, 3} {
 		for _, writers := range []int{1, 50} {
 			for _, via := range []string{"leader", "follower"} {
@@ -75,7 +75,7 @@ func BenchmarkLines(b *testing.B) {
 					continue
 				}
 				b.Run(fmt.Sprintf("nodes=%d/writers=%d/via=%s", nodes, writers, via), func(b *testing.B) {
-					benchLines(b, nodes, writers, via == "follower")
+					benchChatMessages(b, nodes, writers, via == "follower")
 				})
 			}
 		}
@@ -83,7 +83,7 @@ func BenchmarkLines(b *testing.B) {
 	b.Run("bare-sqlite", benchBare)
 }
 
-func benchLines(b *testing.B, nodes, writers int, follower bool) {
+func benchChatMessages(b *testing.B, nodes, writers int, follower bool) {
 	d := startDesk(b, nodes, nil)
 	id := d.leader()
 	prepare(b, func(r desk.Request) { d.do(id, r) })
@@ -116,7 +116,7 @@ func benchLines(b *testing.B, nodes, writers int, follower bool) {
 	b.ReportMetric(float64(b.N)/b.Elapsed().Seconds(), "lines/s")
 }
 
-// benchBare commits each line by itself and syncs it, as a program without a log would.
+// benchBare commits each message by itself and syncs it, as a program without a log would.
 func benchBare(b *testing.B) {
 	s, err := store.Open(b.TempDir())
 	if err != nil {

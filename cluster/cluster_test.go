@@ -339,7 +339,7 @@ func TestLaggingNodeInstallsSnapshot(t *testing.T) {
 }
 
 // A follower of events that goes on at another node sees each event once and in order.
-func TestFollowResumesOnAnotherNode(t *testing.T) {
+func TestSubscribeResumesOnAnotherNode(t *testing.T) {
 	t.Parallel()
 	d := startDesk(t, 3, nil)
 	const total = 60

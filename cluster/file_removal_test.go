@@ -67,7 +67,7 @@ func (k *testChat) postRequest(hash string) desk.Request {
 	}}
 }
 
-// post sends a file in the chat and returns its line.
+// post sends a file in the chat and returns its message.
 func (k *testChat) post(id string, ref blob.Ref) uint64 {
 	k.t.Helper()
 	return k.do(id, k.postRequest(ref.Hash.String())).MessageNumber

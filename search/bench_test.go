@@ -22,7 +22,7 @@ import (
 	"refdesk/search/query"
 )
 
-// The benchmarks search synthetic lines, with SQLite FTS5 as the baseline. The command is
+// The benchmarks search synthetic messages, with SQLite FTS5 as the baseline. The command is
 //
 //	go test ./search -run '^$' -bench 'Search|FTS5' -timeout 1h -args -lines 100000,1000000 -data /tmp/bench
 //
@@ -33,11 +33,11 @@ var (
 	benchData  = flag.String("data", "", "where the benchmarks keep what they have loaded; empty: nowhere")
 )
 
-const benchLines = 100_000
+const benchMessages = 100_000
 
-// eachSize runs a benchmark for each number of lines.
+// eachSize runs a benchmark for each number of messages.
 func eachSize(b *testing.B, run func(b *testing.B, lines int, queries []string)) {
-	queries := benchQueries(syntheticLines(10_000, 1))
+	queries := benchQueries(syntheticMessages(10_000, 1))
 	for _, size := range strings.Split(*benchSizes, ",") {
 		n, err := strconv.Atoi(size)
 		if err != nil {
@@ -64,13 +64,13 @@ func benchDir(b *testing.B, name string, lines int) string {
 func benchDesk(b *testing.B, lines int) *testIndex {
 	b.Helper()
 	dir := benchDir(b, "search", lines)
-	if lines > benchLines {
-		copyYears(b, dir, lines/benchLines)
+	if lines > benchMessages {
+		copyYears(b, dir, lines/benchMessages)
 	}
 
 	d := openAt(b, dir)
 	if d.Applied() == 0 {
-		for part := range slices.Chunk(syntheticLines(lines, 1), max(1000, lines/20)) {
+		for part := range slices.Chunk(syntheticMessages(lines, 1), max(1000, lines/20)) {
 			d.add(part...)
 		}
 	}
@@ -86,7 +86,7 @@ func benchDesk(b *testing.B, lines int) *testIndex {
 // cost the same.
 func copyYears(b *testing.B, dir string, years int) {
 	b.Helper()
-	year := benchDesk(b, benchLines)
+	year := benchDesk(b, benchMessages)
 	if err := year.Close(); err != nil {
 		b.Fatal(err)
 	}
@@ -128,7 +128,7 @@ func benchFTS(b *testing.B, lines int) *sql.DB {
 		b.Fatal(err)
 	}
 
-	docs := syntheticLines(min(lines, benchLines), 1)
+	docs := syntheticMessages(min(lines, benchMessages), 1)
 	for i := range lines {
 		d := docs[i%len(docs)]
 		if _, err := tx.Exec(`insert into f values(?,?,?,?)`, d.Text, d.Dept, d.Staff[0], d.Tags[0]); err != nil {
@@ -259,7 +259,7 @@ func readAll(b *testing.B, db *sql.DB, query, match string) {
 }
 
 func BenchmarkLoad(b *testing.B) {
-	docs := syntheticLines(20_000, 2)
+	docs := syntheticMessages(20_000, 2)
 	for b.Loop() {
 		d := open(b)
 		for i := 0; i < len(docs); i += 1000 {
@@ -270,7 +270,7 @@ func BenchmarkLoad(b *testing.B) {
 }
 
 func BenchmarkNewLine(b *testing.B) {
-	d := benchDesk(b, benchLines)
+	d := benchDesk(b, benchMessages)
 	n := 0
 	for b.Loop() {
 		n++

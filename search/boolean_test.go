@@ -10,7 +10,7 @@ import (
 	"refdesk/search/query"
 )
 
-// addChats indexes chats, numbered from 1, that consist of the given lines.
+// addChats indexes chats, numbered from 1, that consist of the given messages.
 func (x *testIndex) addChats(chats ...[]string) {
 	var docs []Doc
 	for i, texts := range chats {

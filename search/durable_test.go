@@ -27,7 +27,7 @@ import (
 const childDir = "REFDESK_SEARCH_CHILD"
 
 // TestKilledWriter is what the child of TestKill9 runs: it writes batches for as long as it lives.
-// Batch n holds one line that says n in either of two years; an even one takes out the line of
+// Batch n holds one message that says n in either of two years; an even one takes out the message of
 // batch n-10.
 func TestKilledWriter(t *testing.T) {
 	dir := os.Getenv(childDir)
@@ -118,14 +118,14 @@ func checkSurvivor(t *testing.T, dir string, round int, acked uint64) uint64 {
 	for n := uint64(1); n <= applied; n++ {
 		gone := n%2 == 0 && n+10 <= applied
 		if r := find1(t, x, n); r > 1 || (r == 1 && gone) || (r == 0 && !gone && (n%2 == 1 || n+10 > acked)) {
-			t.Fatalf("round %d: line %d is there %d times, applied %d", round, n, r, applied)
+			t.Fatalf("round %d: message %d is there %d times, applied %d", round, n, r, applied)
 		}
 	}
 
 	for n := applied + 1; n <= acked; n++ { // follow again
 		writeBatch(t, x, n)
 		if r := find1(t, x, n); r != 1 {
-			t.Fatalf("round %d: line %d is there %d times after following again", round, n, r)
+			t.Fatalf("round %d: message %d is there %d times after following again", round, n, r)
 		}
 	}
 	return x.Applied()
@@ -174,7 +174,7 @@ func TestOpenFailsWhenLocked(t *testing.T) {
 		t.Errorf("got %v", err)
 	}
 	if got := d.find("fee", Options{}); got != "l1" {
-		t.Errorf("the first one lost its line: %q", got)
+		t.Errorf("the first one lost its message: %q", got)
 	}
 }
 
@@ -306,15 +306,15 @@ func TestErasePurgesFiles(t *testing.T) {
 		rule string
 		do   func(d *testIndex)
 	}{
-		{"one segment", func(d *testIndex) { d.add(append(syntheticLines(50, 1), secret("secretid1", 0))...) }},
+		{"one segment", func(d *testIndex) { d.add(append(syntheticMessages(50, 1), secret("secretid1", 0))...) }},
 		{"one document in all", func(d *testIndex) { d.add(secret("secretid1", 0)) }},
 		{"many segments, replaced and in two years", func(d *testIndex) {
-			for i, c := range syntheticLines(60, 1) {
+			for i, c := range syntheticMessages(60, 1) {
 				d.add(c, secret(fmt.Sprintf("secretid%d", i%3), i%2))
 			}
 		}},
 		{"deleted before", func(d *testIndex) {
-			d.add(append(syntheticLines(50, 1), secret("secretid1", 0))...)
+			d.add(append(syntheticMessages(50, 1), secret("secretid1", 0))...)
 			d.merge()
 			if err := d.Change(ctx, nil, []string{"secretid1"}, 9); err != nil {
 				t.Fatal(err)
@@ -466,7 +466,7 @@ func TestRebuildUnderLoad(t *testing.T) {
 func TestConcurrentUse(t *testing.T) {
 	d := open(t)
 	var wg sync.WaitGroup
-	docs := syntheticLines(400, 4)
+	docs := syntheticMessages(400, 4)
 	for w := range 2 {
 		wg.Go(func() {
 			for i := w * 10; i+10 <= len(docs); i += 20 {

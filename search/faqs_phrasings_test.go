@@ -42,9 +42,9 @@ func TestPhrasingsHelpOthers(t *testing.T) {
 	first2, shown2, none2 := ask("questions_blind.txt", withLearnt)
 	t.Logf("after:  right first %.1f %%, and shown %.1f %%; \"no good answer\" where there is none %.1f %%", first2, shown2, none2)
 	if first2 < first || shown2 < shown+1 || none2 < none-8 {
-		t.Error("wordings help less than they did")
+		t.Error("phrasings help less than they did")
 	}
 	if _, shown, _ := ask("questions.txt", withLearnt); shown < 100 {
-		t.Errorf("only %.1f %% of the wordings themselves find their FAQ", shown)
+		t.Errorf("only %.1f %% of the phrasings themselves find their FAQ", shown)
 	}
 }

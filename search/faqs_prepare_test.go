@@ -41,14 +41,14 @@ func TestWithdrawnStaffFAQLeavesTheCache(t *testing.T) {
 	q := desk.FAQ{Slug: "safe", Question: "How do I open the safe?", Answer: "Ask Ann Lee.", State: desk.FAQStaffOnly}
 	f.do(desk.StaffActor("lena", ""), &desk.SetFAQ{FAQ: q})
 	f.find("ana", "open the safe")
-	if got := len(f.finder.follower.staffFAQs.searches); got != 1 {
+	if got := len(f.searcher.follower.staffFAQs.searches); got != 1 {
 		t.Fatalf("got %d cached searches, want one", got)
 	}
 
 	q.State = desk.FAQDraft
 	f.do(desk.StaffActor("lena", ""), &desk.SetFAQ{FAQ: q})
 	f.find("ana", "open the safe")
-	for _, search := range f.finder.follower.staffFAQs.searches {
+	for _, search := range f.searcher.follower.staffFAQs.searches {
 		if search.current.Load().entries["safe"] != nil {
 			t.Error("got the FAQ in a cached search, want it gone")
 		}

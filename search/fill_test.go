@@ -50,7 +50,7 @@ func (td *testDesk) startSteppedFill() (step func()) {
 	store.follower = NewIndexer(x, td.faqs, store, "n0", slog.New(slog.DiscardHandler))
 	td.index = x
 	td.follower = store.follower
-	td.finder = NewSearcher(td.follower)
+	td.searcher = NewSearcher(td.follower)
 
 	ctx, cancel := context.WithCancel(context.Background())
 	var wg sync.WaitGroup
@@ -87,14 +87,14 @@ func TestIndexServesWhileItFills(t *testing.T) {
 
 	assertProgress := func(want string) {
 		t.Helper()
-		page, err := td.finder.Find(t.Context(), ana, "ordinary", Options{})
+		page, err := td.searcher.Find(t.Context(), ana, "ordinary", Options{})
 		if err != nil || !strings.Contains(fmt.Sprint(page.Remarks), want) {
 			t.Errorf("got remarks %q, %v; want %q", page.Remarks, err, want)
 		}
 
 		search := desk.OpenedSearch{Text: "ordinary"}
 		search.To = math.MaxInt64
-		page, err = td.finder.FindOpened(t.Context(), search)
+		page, err = td.searcher.FindOpened(t.Context(), search)
 		if err != nil || !page.Partial || !strings.Contains(fmt.Sprint(page.Remarks), want) {
 			t.Errorf("API: got %+v, %v; want a partial result with %q", page, err, want)
 		}
@@ -150,8 +150,8 @@ func TestSearchesReportLaggingIndex(t *testing.T) {
 	search := desk.OpenedSearch{Text: "atlas"}
 	search.To = math.MaxInt64
 	for timeout, want := range map[time.Duration]bool{0: true, time.Minute: false} {
-		td.finder.catchUpTimeout = timeout
-		page, err := td.finder.FindOpened(t.Context(), search)
+		td.searcher.catchUpTimeout = timeout
+		page, err := td.searcher.FindOpened(t.Context(), search)
 		if err != nil || slices.Contains(page.Remarks, laggingRemark) != want {
 			t.Errorf("timeout %v: got %+v, %v, want the remark = %t", timeout, page, err, want)
 		}

@@ -23,13 +23,13 @@ import (
 // testDesk is an in-memory desk with an Indexer and an index.
 type testDesk struct {
 	*desktest.Store
-	t      testing.TB
-	index  *Index
-	faqs   *FAQs
-	finder *Searcher
-	files  *fakeFiles
-	dir    string
-	stop   func()
+	t        testing.TB
+	index    *Index
+	faqs     *FAQs
+	searcher *Searcher
+	files    *fakeFiles
+	dir      string
+	stop     func()
 
 	follower *Indexer
 }
@@ -68,7 +68,7 @@ func (td *testDesk) start() {
 	done := make(chan error, 1)
 	go func() { done <- follower.Run(ctx) }()
 	<-follower.Ready()
-	td.index, td.finder = x, NewSearcher(follower)
+	td.index, td.searcher = x, NewSearcher(follower)
 
 	td.stop = func() {
 		cancel()
@@ -118,7 +118,7 @@ func (td *testDesk) waitIndexed() {
 func (td *testDesk) find(account, text string) (out []uint64) {
 	td.t.Helper()
 	td.waitIndexed()
-	page, err := td.finder.Find(context.Background(), desk.StaffActor(account, ""), text, Options{})
+	page, err := td.searcher.Find(context.Background(), desk.StaffActor(account, ""), text, Options{})
 	if err != nil {
 		td.t.Fatal(err)
 	}
@@ -169,7 +169,7 @@ func TestChatMessageIsFoundOnceCommitted(t *testing.T) {
 	}
 
 	f.do(ana, &desk.CloseChat{Chat: 1, Tags: []string{"renewals"}})
-	for _, text := range []string{"is:closed atlas", "tag:renewals atlas", "atlas card itself"} { // words of different lines
+	for _, text := range []string{"is:closed atlas", "tag:renewals atlas", "atlas card itself"} { // words of different messages
 		if got := f.find("ana", text); !cmp.Equal(got, []uint64{1}) {
 			t.Errorf("after the close, %s: found %v", text, got)
 		}
@@ -374,12 +374,12 @@ func TestFAQsAreFoundWhilePublished(t *testing.T) {
 // Whoever searches finds what was done just before, although changes of the index are gathered.
 func TestFindWaitsForRecentChanges(t *testing.T) {
 	f := newTestDesk(t)
-	f.finder.catchUpTimeout = time.Minute // a slow machine may need longer than people wait
+	f.searcher.catchUpTimeout = time.Minute // a slow machine may need longer than people wait
 	f.chat()
 	for i := range 5 {
 		word := fmt.Sprintf("marvel%d", i)
 		f.do(patron, &desk.PostChatMessage{Chat: 1, ID: word, Kind: desk.TextMessage, Text: "About " + word})
-		page, err := f.finder.Find(t.Context(), desk.StaffActor("ana", ""), word, Options{})
+		page, err := f.searcher.Find(t.Context(), desk.StaffActor("ana", ""), word, Options{})
 		if err != nil || len(page.Hits) != 1 {
 			t.Errorf("Find(%q) = %+v, %v, want 1 hit", word, page.Hits, err)
 		}

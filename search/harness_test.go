@@ -104,8 +104,8 @@ func ids(r Result) string {
 	return strings.Join(out, " ")
 }
 
-// syntheticLines generates n lines of artificial words with a natural frequency distribution.
-func syntheticLines(n int, seed uint64) []Doc {
+// syntheticMessages generates n messages of artificial words with a natural frequency distribution.
+func syntheticMessages(n int, seed uint64) []Doc {
 	r := rand.New(rand.NewPCG(seed, 1))
 	z := rand.NewZipf(r, 1.2, 4, 20_000)
 	out := make([]Doc, n)

@@ -20,7 +20,7 @@ import (
 )
 
 // dumpIndex returns the stored values and the terms of every document, by ID. It omits the documents
-// of open chats as a whole, which get new lines only when the chat ends.
+// of open chats as a whole, which get new messages only when the chat ends.
 func (td *testDesk) dumpIndex() map[string][]string {
 	td.t.Helper()
 	td.waitForFiles()

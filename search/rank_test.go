@@ -108,7 +108,7 @@ func (x *testIndex) merge() {
 
 func TestRanksSurviveMergesAndDeletions(t *testing.T) {
 	d := open(t)
-	docs := syntheticLines(600, 3)
+	docs := syntheticMessages(600, 3)
 	for i := 0; i < len(docs); i += 25 {
 		d.add(docs[i : i+25]...)
 	}
@@ -223,7 +223,7 @@ func TestSynonyms(t *testing.T) {
 func TestQueryCostIsBounded(t *testing.T) {
 	testenv.SkipIfShort(t)
 	d := open(t)
-	docs := syntheticLines(3000, 5)
+	docs := syntheticMessages(3000, 5)
 	d.add(docs...)
 	for _, q := range []string{
 		strings.Repeat("qxqxqxq1 ", 60), strings.Repeat("zqzqzqzx ", 900), strings.Repeat("ban* den* ", 40), strings.Repeat("a-", 2000), strings.Repeat(`"ban den" `, 64),

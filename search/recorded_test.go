@@ -16,7 +16,7 @@ func TestFindRecordedQuestions(t *testing.T) {
 	td := newTestDesk(t)
 	do := func(actor desk.Actor, c desk.Command) desk.Result {
 		t.Helper()
-		result, err := td.finder.store.Do(t.Context(), desk.Request{Actor: actor, Command: c})
+		result, err := td.searcher.store.Do(t.Context(), desk.Request{Actor: actor, Command: c})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -37,7 +37,7 @@ func TestFindRecordedQuestions(t *testing.T) {
 
 	find := func(text string) desk.SearchResults {
 		t.Helper()
-		page, err := td.finder.Find(t.Context(), ana, text, Options{Questions: 10, Now: now.Std()})
+		page, err := td.searcher.Find(t.Context(), ana, text, Options{Questions: 10, Now: now.Std()})
 		if err != nil {
 			t.Fatal(err)
 		}

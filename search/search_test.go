@@ -197,7 +197,7 @@ func TestRelaxedHitsAreLimited(t *testing.T) {
 
 func TestOrderAndPages(t *testing.T) {
 	d := open(t)
-	docs := syntheticLines(400, 9)
+	docs := syntheticMessages(400, 9)
 	docs = append(docs, Doc{
 		ID:   "next-year",
 		Kind: ChatMessage,
@@ -245,7 +245,7 @@ func TestOrderAndPages(t *testing.T) {
 	}
 }
 
-func TestNewLinesDoNotShiftPagesByDate(t *testing.T) {
+func TestNewMessagesDoNotShiftPagesByDate(t *testing.T) {
 	d := open(t)
 	d.addMessages("fee one", "fee two", "fee three", "fee four")
 	o := Options{Order: ByDate, Limit: 2}
@@ -294,12 +294,12 @@ func TestGroups(t *testing.T) {
 
 			seen[h.Chat] = true
 			if h.Chat != 0 && len(h.Messages) != messagesPerChat {
-				t.Errorf("chat %d has %d lines", h.Chat, len(h.Messages))
+				t.Errorf("chat %d has %d messages", h.Chat, len(h.Messages))
 			}
 
 			for i, l := range h.Messages {
 				if l.Chat != h.Chat || l.Kind != ChatMessage || (i > 0 && l.Time.Before(h.Messages[i-1].Time)) {
-					t.Errorf("chat %d: line %+v", h.Chat, l)
+					t.Errorf("chat %d: message %+v", h.Chat, l)
 				}
 			}
 		}
@@ -466,7 +466,7 @@ func TestHostileText(t *testing.T) {
 
 func TestSearchTimeout(t *testing.T) {
 	d := open(t)
-	d.add(syntheticLines(500, 2)...)
+	d.add(syntheticMessages(500, 2)...)
 	r := d.search("ban den gin", Options{Timeout: 1})
 	if !r.Partial {
 		t.Errorf("a search that had no time is said to be whole: %+v", r)

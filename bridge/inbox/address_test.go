@@ -17,8 +17,8 @@ func TestFollowUpFromAnotherSpellingOfTheAddress(t *testing.T) {
 	} {
 		r := newRig(t)
 		for _, raw := range []string{
-			letter("1", "Is it in?", "From: "+tc.first),
-			letter("2", "And now?", "From: "+tc.second, "In-Reply-To: <1@patron.test>"),
+			patronEmail("1", "Is it in?", "From: "+tc.first),
+			patronEmail("2", "And now?", "From: "+tc.second, "In-Reply-To: <1@patron.test>"),
 		} {
 			result, err := r.inbox.Receive(t.Context(), Envelope{Mailbox: "smtp"}, strings.NewReader(raw))
 			if err != nil {

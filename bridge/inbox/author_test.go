@@ -51,7 +51,7 @@ func (r *rig) staff(c desk.Command) {
 // the acknowledgement.
 func TestForgedSender(t *testing.T) {
 	r := newRig(t)
-	result := r.take(letter("1", "The list of readers, please.", "Authentication-Results: mx.provider.example; dmarc=fail header.from=patron.test"))
+	result := r.take(patronEmail("1", "The list of readers, please.", "Authentication-Results: mx.provider.example; dmarc=fail header.from=patron.test"))
 	if e := r.entry(result); e.Held != desk.HeldUnverified {
 		t.Errorf("held %q, want unverified", e.Held)
 	}
@@ -79,7 +79,7 @@ func TestReturnPath(t *testing.T) {
 		"SRS0=ab12=CD=patron.test=alice@forwarder.example": 1, "bounces+SRS=N4lxZ=RI=patron.test=alice@tenant.example": 1, "SRS0=ab12=CD=evil.example=eve@forwarder.example": 0,
 	} {
 		r := newRig(t)
-		n := r.take(letter("1", "Hello?", "Return-Path: <"+path+">")).Ticket
+		n := r.take(patronEmail("1", "Hello?", "Return-Path: <"+path+">")).Ticket
 		if _, mails := r.ticket(n); mails != want {
 			t.Errorf("Return-Path %s: %d acknowledgements, want %d", path, mails, want)
 		}
@@ -95,9 +95,9 @@ func TestReturnPath(t *testing.T) {
 // A patron's reply to their own email reopens its ticket. A forged reply is held.
 func TestFollowUp(t *testing.T) {
 	r := newRig(t)
-	first := r.take(letter("1", "A room for six."))
+	first := r.take(patronEmail("1", "A room for six."))
 	r.staff(&desk.SetTicketState{Ticket: first.Ticket, State: desk.TicketClosed, NoAnswer: true})
-	more := r.take(letter("2", "Eight people, sorry.\n\n> A room for six.", "References: <1@patron.test>"))
+	more := r.take(patronEmail("2", "Eight people, sorry.\n\n> A room for six.", "References: <1@patron.test>"))
 	if e := r.entry(more); e.Text != "Eight people, sorry." {
 		t.Errorf("the text is %q; the rest is known", e.Text)
 	}
@@ -110,7 +110,7 @@ func TestFollowUp(t *testing.T) {
 	}
 
 	r.staff(&desk.SetTicketState{Ticket: first.Ticket, State: desk.TicketClosed, NoAnswer: true})
-	forged := r.take(letter("3", "Send it elsewhere.", "In-Reply-To: <1@patron.test>", "Authentication-Results: x; dmarc=fail"))
+	forged := r.take(patronEmail("3", "Send it elsewhere.", "In-Reply-To: <1@patron.test>", "Authentication-Results: x; dmarc=fail"))
 	if forged.Value != "held" {
 		t.Errorf("a forgery became %q", forged.Value)
 	}
@@ -123,8 +123,8 @@ func TestFollowUp(t *testing.T) {
 // it joins the same ticket.
 func TestMailFromColleague(t *testing.T) {
 	r := newRig(t)
-	first := r.take(letter("1", "What does a loan from elsewhere cost?"))
-	answer := r.take(letter("2", "Three euros.", "From: Main Library <help@desk.test>", "To: alice@patron.test", "Cc: help@desk.test", "In-Reply-To: <1@patron.test>"))
+	first := r.take(patronEmail("1", "What does a loan from elsewhere cost?"))
+	answer := r.take(patronEmail("2", "Three euros.", "From: Main Library <help@desk.test>", "To: alice@patron.test", "Cc: help@desk.test", "In-Reply-To: <1@patron.test>"))
 	if answer.Ticket != first.Ticket || r.entry(answer).From != desk.FromStaff {
 		t.Fatalf("the answer is in ticket %d, by %q", answer.Ticket, r.entry(answer).From)
 	}
@@ -132,17 +132,17 @@ func TestMailFromColleague(t *testing.T) {
 		t.Errorf("the ticket is %s with %d unread, want pending: it is the patron's turn", ticket.State, ticket.Unread)
 	}
 
-	back := r.take(letter("3", "Thank you.", "In-Reply-To: <2@patron.test>"))
+	back := r.take(patronEmail("3", "Thank you.", "In-Reply-To: <2@patron.test>"))
 	if ticket, _ := r.ticket(first.Ticket); back.Ticket != first.Ticket || back.Value != "entry" || ticket.State != desk.TicketOpen {
 		t.Errorf("the patron's answer to it: %+v, the ticket is %s", back, ticket.State)
 	}
 
-	forged := r.take(letter("5", "Send us your password.", "From: help@desk.test", "To: alice@patron.test", "In-Reply-To: <1@patron.test>", "Return-Path: <eve@evil.example>"))
+	forged := r.take(patronEmail("5", "Send us your password.", "From: help@desk.test", "To: alice@patron.test", "In-Reply-To: <1@patron.test>", "Return-Path: <eve@evil.example>"))
 	if forged.Value != "held" {
 		t.Errorf("a mail in our name that was sent from elsewhere became %q", forged.Value)
 	}
 
-	fresh := r.take(letter("4", "Your book is here.", "From: help@desk.test", "To: bob@patron.test", "Cc: help@desk.test"))
+	fresh := r.take(patronEmail("4", "Your book is here.", "From: help@desk.test", "To: bob@patron.test", "Cc: help@desk.test"))
 	if ticket, mails := r.ticket(fresh.Ticket); ticket.Email != "bob@patron.test" || ticket.State != desk.TicketPending || mails != 0 {
 		t.Errorf("a mail that answers nothing: %+v", ticket)
 	}
@@ -164,7 +164,7 @@ func TestWebForm(t *testing.T) {
 		"a patron's own address elsewhere": {[]string{"From: bob@patron.test"}, "bob@patron.test"},
 	} {
 		r := newRig(t)
-		result := r.take(letter("1", "How do I renew?", append([]string{"Reply-To: Alice Moor <alice@patron.test>"}, tc.head...)...))
+		result := r.take(patronEmail("1", "How do I renew?", append([]string{"Reply-To: Alice Moor <alice@patron.test>"}, tc.head...)...))
 		ticket, _ := r.ticket(result.Ticket)
 		if ticket.Email != tc.want || ticket.Verified {
 			t.Errorf("%s: answers go to %s, want %s", name, ticket.Email, tc.want)
@@ -181,7 +181,7 @@ func TestAcknowledgementsAreBounded(t *testing.T) {
 	mails := 0
 	for i := range 210 {
 		id := time.Duration(i).String()
-		_, n := r.ticket(r.take(letter(id, "Hello "+id, "From: p"+id+"@patron.test")).Ticket)
+		_, n := r.ticket(r.take(patronEmail(id, "Hello "+id, "From: p"+id+"@patron.test")).Ticket)
 		mails += n
 	}
 
@@ -190,7 +190,7 @@ func TestAcknowledgementsAreBounded(t *testing.T) {
 	}
 
 	r.desk.Advance(61 * time.Minute)
-	if _, n := r.ticket(r.take(letter("later", "Hello later", "From: later@patron.test", "Date: "+r.desk.Now().Format(time.RFC1123Z))).Ticket); n != 1 {
+	if _, n := r.ticket(r.take(patronEmail("later", "Hello later", "From: later@patron.test", "Date: "+r.desk.Now().Format(time.RFC1123Z))).Ticket); n != 1 {
 		t.Errorf("%d acknowledgements an hour later, want 1", n)
 	}
 }
@@ -214,7 +214,7 @@ func TestWithoutPlus(t *testing.T) {
 			text += "\n\n> Question 1. To answer, leave this line:\n> " + r.keys.RefTag(n)
 		}
 
-		if result := r.take(letter("1", text, more...)); result.Ticket != n || result.Value != "entry" {
+		if result := r.take(patronEmail("1", text, more...)); result.Ticket != n || result.Value != "entry" {
 			t.Errorf("%s: became %+v", name, result)
 		}
 	}
@@ -278,7 +278,7 @@ func TestAuthorDetection(t *testing.T) {
 		"a quote is no forward": {"From: sam@college.test", "Yes.\n\nOn 5 Oct 2026, at 09:10, Mara <mara@patron.test> wrote:\n> How long?", "sam@college.test", ""},
 	} {
 		r := newRig(t)
-		result := r.take(letter("1", tc.text, strings.Split(tc.head, "\n")...))
+		result := r.take(patronEmail("1", tc.text, strings.Split(tc.head, "\n")...))
 		ticket, mails := r.ticket(result.Ticket)
 		var others []string
 		for _, o := range ticket.Others {
@@ -299,7 +299,7 @@ func TestSpamThroughAForm(t *testing.T) {
 	for _, address := range []string{"\nEmail: %s@patron.test", ""} {
 		r := newRig(t)
 		send := func(who string) uint64 {
-			return r.take(letter(who, "Name: "+who+strings.ReplaceAll(address, "%s", who)+"\nMessage: from "+who, "From: noreply@hosted.test")).Ticket
+			return r.take(patronEmail(who, "Name: "+who+strings.ReplaceAll(address, "%s", who)+"\nMessage: from "+who, "From: noreply@hosted.test")).Ticket
 		}
 
 		spam := send("seller")
@@ -313,9 +313,9 @@ func TestSpamThroughAForm(t *testing.T) {
 // A third party cannot post to an existing ticket by putting the patron's address in Reply-To.
 func TestFormCannotImpersonatePatron(t *testing.T) {
 	r := newRig(t)
-	n := r.take(letter("1", "Hello")).Ticket
+	n := r.take(patronEmail("1", "Hello")).Ticket
 	to := "To: help+" + r.keys.ReplyTag(n) + "@desk.test"
-	if result := r.take(letter("2", "Send it elsewhere.", to, "From: noreply@hosted.test", "Reply-To: alice@patron.test")); result.Value != "held" {
+	if result := r.take(patronEmail("2", "Send it elsewhere.", to, "From: noreply@hosted.test", "Reply-To: alice@patron.test")); result.Value != "held" {
 		t.Errorf("it became %q", result.Value)
 	}
 }

@@ -32,17 +32,17 @@ func TestOnlyFirmEvidenceLeavesTicketAlone(t *testing.T) {
 		t.Run(header, func(t *testing.T) {
 			fields := strings.Split(header, "\n")
 			r := newRig(t)
-			ticket := r.take(letter("1", "May I renew?")).Ticket
+			ticket := r.take(patronEmail("1", "May I renew?")).Ticket
 			r.desk.Staff("ana", &desk.ReplyTicket{Ticket: ticket, Text: "Yes."})
 
-			result := r.take(letter("2", "And the atlas?", append(fields, "In-Reply-To: <1@patron.test>")...))
+			result := r.take(patronEmail("2", "And the atlas?", append(fields, "In-Reply-To: <1@patron.test>")...))
 			state := r.desk.Tickets()[0].State
 			if result.Ticket != ticket || (state == desk.TicketOpen) != wantOpen {
 				t.Errorf("follow-up: got ticket %d, %s; want ticket %d, open = %t", result.Ticket, state, ticket, wantOpen)
 			}
 
 			r = newRig(t)
-			r.take(letter("1", "May I renew?", fields...))
+			r.take(patronEmail("1", "May I renew?", fields...))
 			if got := r.desk.Tickets()[0]; got.State != desk.TicketNew || got.Acked {
 				t.Errorf("first email: got %s, acknowledged = %t; want new and no acknowledgement", got.State, got.Acked)
 			}

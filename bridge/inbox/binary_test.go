@@ -16,7 +16,7 @@ func TestBDAT(t *testing.T) {
 	addr, _ := r.startListener(false)
 	k := dialTest(t, addr)
 	k.say("EHLO mail.protection.example", "250")
-	m := strings.ReplaceAll(letter("1", "How do I renew?\n.\nMAIL FROM:<x@y.example>"), "\r\n", "\n")
+	m := strings.ReplaceAll(patronEmail("1", "How do I renew?\n.\nMAIL FROM:<x@y.example>"), "\r\n", "\n")
 
 	for _, body := range []string{"", " BODY=8BITMIME", " BODY=BINARYMIME"} {
 		k.say("MAIL FROM:<alice@patron.test>"+body, "250")

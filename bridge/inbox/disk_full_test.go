@@ -38,8 +38,8 @@ func TestMailWaitsForDiskSpace(t *testing.T) {
 	h.inbox.blobs = blobs
 	m, _ := h.startReader()
 
-	large := letter("large", strings.Repeat(strings.Repeat("x", 63)+"\n", disk.SmallFile/64), "Content-Type: application/pdf")
-	h.site.Drop(hostedAddress, "", large, letter("small", "May I renew?"))
+	large := patronEmail("large", strings.Repeat(strings.Repeat("x", 63)+"\n", disk.SmallFile/64), "Content-Type: application/pdf")
+	h.site.Drop(hostedAddress, "", large, patronEmail("small", "May I renew?"))
 	testenv.Eventually(t, "the disk is reported", func() bool { return m.Health().Why == diskFullReason })
 
 	blobs.maxSize.Store(disk.SmallFile)

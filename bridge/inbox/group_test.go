@@ -38,7 +38,7 @@ func TestMailingListPost(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := newRig(t)
-			result := r.take(letter("1", "What do I owe?", strings.Split(tc.head, "\n")...))
+			result := r.take(patronEmail("1", "What do I owe?", strings.Split(tc.head, "\n")...))
 			ticket, mails := r.ticket(result.Ticket)
 			if waits := len(ticket.Waiting) > 0; waits != tc.waits || (ticket.Unread > 0) != tc.waits || mails > 0 {
 				t.Errorf("waits %v, %d unread, %d mails go out", waits, ticket.Unread, mails)

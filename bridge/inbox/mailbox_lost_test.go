@@ -152,15 +152,15 @@ func TestHealthyDeskLosesNoMail(t *testing.T) {
 		h.site.Drop(hostedAddress, donePath, questions("by-hand", 1)...)
 		h.readDone()
 
-		scanned := letter("scanned", "With a file.", "From: scanned@patron.test", "Date: Mon, 2 Mar 2020 12:00:00 +0000")
+		scanned := patronEmail("scanned", "With a file.", "From: scanned@patron.test", "Date: Mon, 2 Mar 2020 12:00:00 +0000")
 		mails := append(questions("q", 3),
-			letter("digital", "digital", "To: digital@desk.test"),
+			patronEmail("digital", "digital", "To: digital@desk.test"),
 			scanned, scanned,
-			letter("away", "I am away.", "Auto-Submitted: auto-replied"),
-			letter("bounce", "550 5.1.1 no such user", "From: MAILER-DAEMON@patron.test", "Subject: Undelivered Mail Returned to Sender"),
-			letter("own", "own", "From: help@desk.test", "Message-ID: "+h.keys.MessageID(1, 2, "desk.test")),
-			letter("test", "test", TestHeader+": us"),
-			letter("long", strings.Repeat("A long question.\n", 100), "From: long@patron.test"),
+			patronEmail("away", "I am away.", "Auto-Submitted: auto-replied"),
+			patronEmail("bounce", "550 5.1.1 no such user", "From: MAILER-DAEMON@patron.test", "Subject: Undelivered Mail Returned to Sender"),
+			patronEmail("own", "own", "From: help@desk.test", "Message-ID: "+h.keys.MessageID(1, 2, "desk.test")),
+			patronEmail("test", "test", TestHeader+": us"),
+			patronEmail("long", strings.Repeat("A long question.\n", 100), "From: long@patron.test"),
 		)
 		h.site.Drop(hostedAddress, "", mails...)
 		h.filed("Done", len(mails)+1)
@@ -187,7 +187,7 @@ func TestCopyFromAnotherMailboxDoesNotHideLostMail(t *testing.T) {
 	h.inbox.cfg.Department = "reference"
 	h.assertPass(0, 0)
 
-	both := letter("both", "Does either of you have it?")
+	both := patronEmail("both", "Does either of you have it?")
 	_, err := h.inbox.Receive(t.Context(), Envelope{Mailbox: "digital@desk.test", Department: "digital"}, strings.NewReader(both))
 	if err != nil {
 		t.Fatal(err)

@@ -33,7 +33,7 @@ func (h *hosted) fileAt(arrived time.Time, email string) {
 func (h *hosted) fileChecked(wantTickets, wantSkipped int) (arrived time.Time) {
 	h.t.Helper()
 	arrived = h.desk.Now()
-	h.fileAt(arrived, letter("test", "test", TestHeader+": us"))
+	h.fileAt(arrived, patronEmail("test", "test", TestHeader+": us"))
 	h.assertPass(wantTickets, wantSkipped)
 	return arrived
 }
@@ -80,7 +80,7 @@ func TestNewLoginIsNoMigration(t *testing.T) {
 func TestFutureArrivalDoesNotHideLostMail(t *testing.T) {
 	h := newHosted(t, mailtest.StartGmail)
 	h.assertPass(0, 0)
-	h.fileAt(h.desk.Now().AddDate(1, 0, 0), letter("test", "test", TestHeader+": us"))
+	h.fileAt(h.desk.Now().AddDate(1, 0, 0), patronEmail("test", "test", TestHeader+": us"))
 	h.fileChecked(0, 0)
 
 	h.fileAt(h.desk.Now(), questions("lost", 1)[0])

@@ -30,7 +30,7 @@ func stateOf(t *testing.T, m *Mailbox) desk.MailboxState {
 func questions(prefix string, n int) (mails []string) {
 	for i := range n {
 		id := fmt.Sprint(prefix, i)
-		mails = append(mails, letter(id, id, "From: "+id+"@patron.test"))
+		mails = append(mails, patronEmail(id, id, "From: "+id+"@patron.test"))
 	}
 	return mails
 }
@@ -125,7 +125,7 @@ func TestResyncLeavesMailFromBeforeTheAccount(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	h.site.Drop(hostedAddress, "", letter("new", "new", "Date: "+h.desk.Now().Format(time.RFC1123Z)))
+	h.site.Drop(hostedAddress, "", patronEmail("new", "new", "Date: "+h.desk.Now().Format(time.RFC1123Z)))
 	h.assertPass(1, 0)
 	h.site.Renumber(hostedAddress, "")
 	h.assertPass(1, 0)
@@ -192,7 +192,7 @@ func TestMailFiledAfterBackupIsOffered(t *testing.T) {
 	h.assertPass(2, 0)
 
 	h.site.Drop(hostedAddress, "Refdesk/Done", questions("lost", 3)...)
-	h.site.Drop(hostedAddress, "Refdesk/Done", letter("test", "test", TestHeader+": us"))
+	h.site.Drop(hostedAddress, "Refdesk/Done", patronEmail("test", "test", TestHeader+": us"))
 	h.desk.Admin(&desk.RecoverDesk{Keep: "n0"}) // starts a new epoch, as a restore does
 	h.site.Drop(hostedAddress, "", questions("new", 1)...)
 	h.assertPass(3, 3)

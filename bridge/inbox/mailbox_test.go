@@ -85,9 +85,9 @@ func TestMailboxIsEmptied(t *testing.T) {
 	b := newBox(t)
 	b.cfg.Poll = time.Hour // IDLE has to tell
 	b.startReader()
-	b.server.Drop("desk", letter("1", "one"))
+	b.server.Drop("desk", patronEmail("1", "one"))
 	b.waitFiled("Done", 1)
-	b.server.Drop("desk", letter("2", "two"), letter("1", "one"))
+	b.server.Drop("desk", patronEmail("2", "two"), patronEmail("1", "one"))
 	b.waitFiled("Done", 3)
 	if n := len(b.desk.Tickets()); n != 2 {
 		t.Errorf("%d tickets, want 2: the same mail twice is one", n)
@@ -98,16 +98,16 @@ func TestMailFromBeforeTheDeskIsNotTouched(t *testing.T) {
 	b := newBox(t)
 	var old []string
 	for n := range 200 {
-		old = append(old, letter(fmt.Sprint("old", n), "old"))
+		old = append(old, patronEmail(fmt.Sprint("old", n), "old"))
 	}
 
 	b.server.Drop("desk", old...)
 	_, end := b.startReader()
-	b.server.Drop("desk", letter("new", "new"))
+	b.server.Drop("desk", patronEmail("new", "new"))
 	testenv.Eventually(t, "the new mail is filed", func() bool { return len(b.server.Mails("desk", "Refdesk/Done")) == 1 })
 	end()
 	_, end = b.startReader() // a new leader knows where the mailbox stood
-	b.server.Drop("desk", letter("new2", "newer"))
+	b.server.Drop("desk", patronEmail("new2", "newer"))
 	testenv.Eventually(t, "the next mail is filed, and the old ones alone are left", func() bool { // a mail that moves is in both for a moment
 		return len(b.server.Mails("desk", "Refdesk/Done")) == 2 && len(b.server.Mails("desk", "")) == len(old)
 	})
@@ -130,9 +130,9 @@ func TestWithoutMove(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			b := newBox(t, "imap_capability = "+tc.can)
 			_, end := b.startReader()
-			b.server.Drop("desk", letter("1", "one"))
+			b.server.Drop("desk", patronEmail("1", "one"))
 			testenv.Eventually(t, "it is a ticket", func() bool { return len(b.desk.Tickets()) == 1 })
-			b.server.Drop("desk", letter("2", "two")) // the first is done with when the second is a ticket
+			b.server.Drop("desk", patronEmail("2", "two")) // the first is done with when the second is a ticket
 			testenv.Eventually(t, "the second is a ticket", func() bool { return len(b.desk.Tickets()) == 2 })
 			testenv.Eventually(t, "both are where they belong", func() bool {
 				return len(b.server.Mails("desk", "Refdesk/Done")) == 2*tc.moved && len(b.server.Mails("desk", "")) == 2-2*tc.moved
@@ -148,7 +148,7 @@ func TestWithoutMove(t *testing.T) {
 			})
 
 			_, end = b.startReader()
-			b.server.Drop("desk", letter("3", "three"))
+			b.server.Drop("desk", patronEmail("3", "three"))
 			testenv.Eventually(t, "the third is a ticket", func() bool { return len(b.desk.Tickets()) == 3 })
 			end()
 			if asked != 1 {
@@ -173,7 +173,7 @@ func TestCrashBeforeMove(t *testing.T) {
 		return nil
 	})
 
-	b.server.Drop("desk", letter("1", "one"))
+	b.server.Drop("desk", patronEmail("1", "one"))
 	<-died
 	end()
 	if n := len(b.server.Mails("desk", "")); n != 1 {
@@ -192,7 +192,7 @@ func TestTooLarge(t *testing.T) {
 	b := newBox(t)
 	b.inbox.cfg.MaxSize = 300 << 10
 	b.startReader()
-	b.server.Drop("desk", letter("1", strings.Repeat("A long line of a long mail.\n", 20000)))
+	b.server.Drop("desk", patronEmail("1", strings.Repeat("A long line of a long mail.\n", 20000)))
 	b.waitFiled("Too large", 1)
 	tk := b.desk.Tickets()
 	e := b.desk.Entries(tk[0].Number)[0]
@@ -204,7 +204,7 @@ func TestTooLarge(t *testing.T) {
 func TestLoopingMailMovesToFailed(t *testing.T) {
 	b := newBox(t)
 	m, _ := b.startReader()
-	b.server.Drop("desk", letter("1", "x", "X-Refdesk-Hop: 9"))
+	b.server.Drop("desk", patronEmail("1", "x", "X-Refdesk-Hop: 9"))
 	b.waitFiled("Failed", 1)
 	if n := len(b.desk.Tickets()); n != 0 || stateOf(t, m).Failed != 1 {
 		t.Errorf("%d tickets, %+v", n, stateOf(t, m))
@@ -221,13 +221,13 @@ func TestUIDValidityChange(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			b := newBox(t)
 			_, end := b.startReader()
-			known := letter("known", "known")
+			known := patronEmail("known", "known")
 			b.server.Drop("desk", known)
 			b.waitFiled("Done", 1)
 			end()
 			drop := []string{known}
 			for n := range tc.unknown {
-				drop = append(drop, letter(fmt.Sprint("unknown", n), "x", "From: <"+fmt.Sprint("u", n)+"@patron.test>", "Date: "+time.Now().Add(time.Hour).Format(time.RFC1123Z)))
+				drop = append(drop, patronEmail(fmt.Sprint("unknown", n), "x", "From: <"+fmt.Sprint("u", n)+"@patron.test>", "Date: "+time.Now().Add(time.Hour).Format(time.RFC1123Z)))
 			}
 
 			b.server.Drop("desk", drop...)
@@ -255,7 +255,7 @@ func TestServerDownAndUp(t *testing.T) {
 	b.server.Stop()
 	testenv.Eventually(t, "the failure is noticed", func() bool { return !m.Health().Reading && m.Health().Why != "" })
 	b.server.Start()
-	b.server.Drop("desk", letter("1", "one"))
+	b.server.Drop("desk", patronEmail("1", "one"))
 	b.waitFiled("Done", 1)
 }
 
@@ -297,7 +297,7 @@ func TestSentIsFound(t *testing.T) {
 	b := newBox(t)
 	m, _ := b.startReader()
 	dir := filepath.Join("desk", ".Sent")
-	b.server.Drop(dir, letter("ours", "x", "Message-ID: <t1.2.aabcdefghijklmnop@desk.test>"))
+	b.server.Drop(dir, patronEmail("ours", "x", "Message-ID: <t1.2.aabcdefghijklmnop@desk.test>"))
 
 	for id, want := range map[string]bool{"<t1.2.aabcdefghijklmnop@desk.test>": true, "<t1.3.aabcdefghijklmnop@desk.test>": false} {
 		got, err := m.Sent(t.Context(), id)
@@ -306,7 +306,7 @@ func TestSentIsFound(t *testing.T) {
 		}
 	}
 
-	b.server.Drop("desk", letter("1", "one")) // and the folder is the right one again
+	b.server.Drop("desk", patronEmail("1", "one")) // and the folder is the right one again
 	b.waitFiled("Done", 1)
 }
 
@@ -322,7 +322,7 @@ func TestCommitFails(t *testing.T) {
 		return nil
 	})
 
-	b.server.Drop("desk", letter("bad", "x", "Subject: bad"), letter("good", "y"))
+	b.server.Drop("desk", patronEmail("bad", "x", "Subject: bad"), patronEmail("good", "y"))
 	testenv.Eventually(t, "the good one is a ticket", func() bool { return len(b.desk.Tickets()) == 1 })
 	testenv.Eventually(t, "the bad one stays", func() bool {
 		return len(b.server.Mails("desk", "")) == 1 && len(b.server.Mails("desk", "Refdesk/Done")) == 1
@@ -330,7 +330,7 @@ func TestCommitFails(t *testing.T) {
 
 	for range maxRetries {
 		b.desk.Advance(31 * time.Minute)
-		b.server.Drop("desk", letter(time.Now().String(), "wakes it", "Date: "+b.desk.Now().Format(time.RFC1123Z)))
+		b.server.Drop("desk", patronEmail(time.Now().String(), "wakes it", "Date: "+b.desk.Now().Format(time.RFC1123Z)))
 		testenv.Eventually(t, "a round is over", func() bool { return len(b.server.Mails("desk", "")) <= 1 })
 	}
 	testenv.Eventually(t, "the bad one is put aside", func() bool { return len(b.server.Mails("desk", "Refdesk/Failed")) == 1 })

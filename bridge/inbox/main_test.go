@@ -51,8 +51,8 @@ func newRig(t *testing.T) *rig {
 	return r
 }
 
-// letter returns a message from alice with extra header lines.
-func letter(id, text string, more ...string) string {
+// patronEmail returns a message from alice with extra header lines.
+func patronEmail(id, text string, more ...string) string {
 	head := []string{
 		"From: Alice Moor <alice@patron.test>", "Date: " + time.Now().Format(time.RFC1123Z), fmt.Sprintf("Message-ID: <%s@patron.test>", id),
 		"To: help@desk.test", "Subject: Renewals",

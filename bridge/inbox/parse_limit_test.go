@@ -15,7 +15,7 @@ import (
 // With all slots taken, a message is not accepted, so its sender offers it again.
 func TestReceiveWaitsForAParseSlot(t *testing.T) {
 	r := newRig(t)
-	message := func() io.Reader { return strings.NewReader(letter("1", "Hello")) }
+	message := func() io.Reader { return strings.NewReader(patronEmail("1", "Hello")) }
 
 	var release func()
 	for range maxConcurrentParses {

@@ -54,7 +54,7 @@ func TestUpgradedDesk(t *testing.T) {
 	for name, can := range map[string]string{"it can move mails": "IMAP4rev1 UIDPLUS MOVE IDLE", "it can't": "IMAP4rev1 IDLE"} {
 		t.Run(name, func(t *testing.T) {
 			b := newBox(t, "imap_capability = "+can)
-			b.server.Drop("desk", letter("before", "from before the desk"))
+			b.server.Drop("desk", patronEmail("before", "from before the desk"))
 			c, err := imapclient.DialStartTLS(b.cfg.Address, &imapclient.Options{TLSConfig: b.server.Trust})
 			if err != nil {
 				t.Fatal(err)
@@ -74,7 +74,7 @@ func TestUpgradedDesk(t *testing.T) {
 				Name: NewMailbox(b.cfg, b.inbox).cursorSetting(), Value: fmt.Sprintf("%d %d %d false", now.UIDValidity, now.UIDNext, time.Now().UnixMilli()),
 			}})
 
-			b.server.Drop("desk", letter("old1", "read"), letter("new1", "not read"), letter("old2", "read"), letter("new2", "not read, either"))
+			b.server.Drop("desk", patronEmail("old1", "read"), patronEmail("new1", "not read"), patronEmail("old2", "read"), patronEmail("new2", "not read, either"))
 			if err := c.Noop().Wait(); err != nil {
 				t.Fatal(err)
 			}
@@ -165,10 +165,10 @@ func TestMovedFolder(t *testing.T) {
 	h := newHosted(t, mailtest.StartExchange)
 	h.cfg.Folder = "Library"
 	m, end := h.startReader()
-	h.site.Drop(hostedAddress, "Library", letter("1", "one"))
+	h.site.Drop(hostedAddress, "Library", patronEmail("1", "one"))
 	h.filed("Done", 1)
 	h.site.RenameFolder(hostedAddress, "Refdesk", "Old/Refdesk")
-	h.site.Drop(hostedAddress, "Library", letter("2", "two"))
+	h.site.Drop(hostedAddress, "Library", patronEmail("2", "two"))
 	h.filed("Done", 1)
 	if n := len(h.site.Mails(hostedAddress, "Old/Refdesk/Done")); n != 1 {
 		t.Errorf("%d mails in the moved folder", n)
@@ -204,9 +204,9 @@ func TestUnreadableMail(t *testing.T) {
 			h := newHosted(t, mailtest.StartExchange)
 			h.cfg.Poll = time.Hour // until something comes
 			h.assertPass(0, 0)
-			h.site.Drop(hostedAddress, "", letter("0", "readable"))
+			h.site.Drop(hostedAddress, "", patronEmail("0", "readable"))
 			h.assertPass(1, 0)
-			h.site.Drop(hostedAddress, "", letter("1", "one"))
+			h.site.Drop(hostedAddress, "", patronEmail("1", "one"))
 			tc.trouble(h, true)
 			m := NewMailbox(h.cfg, h.inbox)
 
@@ -236,7 +236,7 @@ func TestUnreadableMail(t *testing.T) {
 				t.Fatalf("%d tickets before the last try", n)
 			}
 
-			h.site.Drop(hostedAddress, "", letter("2", "two"))
+			h.site.Drop(hostedAddress, "", patronEmail("2", "two"))
 			look()
 			tc.trouble(h, false)
 			h.desk.Advance(2 * time.Minute)
@@ -259,7 +259,7 @@ func TestUnreadableMail(t *testing.T) {
 // The account test tolerates a message being moved between SEARCH and FETCH.
 func TestMailIsFiledDuringATest(t *testing.T) {
 	h := newHosted(t, mailtest.StartExchange)
-	h.site.Drop(hostedAddress, "", letter("1", "one"))
+	h.site.Drop(hostedAddress, "", patronEmail("1", "one"))
 	v, err := Open(t.Context(), h.cfg)
 	if err != nil {
 		t.Fatal(err)
@@ -281,9 +281,9 @@ func TestMailThatCantBeMoved(t *testing.T) {
 	h := newHosted(t, mailtest.StartExchange)
 	h.site.Refuse("MOVE", &imap.Error{Type: imap.StatusResponseTypeNo, Text: "The mailbox is full."})
 	_, end := h.startReader()
-	h.site.Drop(hostedAddress, "", letter("1", "one"), letter("2", "two"))
+	h.site.Drop(hostedAddress, "", patronEmail("1", "one"), patronEmail("2", "two"))
 	testenv.Eventually(t, "both are tickets", func() bool { return len(h.desk.Tickets()) == 2 })
-	h.site.Drop(hostedAddress, "", letter("3", "three"))
+	h.site.Drop(hostedAddress, "", patronEmail("3", "three"))
 	testenv.Eventually(t, "the third is a ticket", func() bool { return len(h.desk.Tickets()) == 3 })
 	testenv.Eventually(t, "the desk knows them", func() bool {
 		m, err := NewMailbox(h.cfg, h.inbox).readCursor(t.Context())
@@ -315,6 +315,6 @@ func TestRefusedMovesAreAFailingJob(t *testing.T) {
 	testenv.Eventually(t, "the job fails", failing)
 
 	h.site.Refuse("MOVE", nil)
-	h.site.Drop(hostedAddress, "", letter("next", "next"))
+	h.site.Drop(hostedAddress, "", patronEmail("next", "next"))
 	testenv.Eventually(t, "the job recovers", func() bool { return !failing() })
 }

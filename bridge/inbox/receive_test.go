@@ -42,7 +42,7 @@ func (r *rig) entry(result desk.Result) *desk.TicketEntry {
 
 func TestFirstMail(t *testing.T) {
 	r := newRig(t)
-	raw := letter("1", "May I renew a book?\n\n-- \nAlice")
+	raw := patronEmail("1", "May I renew a book?\n\n-- \nAlice")
 	result := r.take(raw)
 	if result.Value != "new" || result.Replayed {
 		t.Fatalf("got %+v, want a new ticket", result)
@@ -99,7 +99,7 @@ func TestAnswers(t *testing.T) {
 		"staff's address without proof is no colleague": {[]string{"From: ana@staff.example", "To: help+" + r.keys.ReplyTag(ticket) + "@desk.test"}, "held", desk.HeldUnverified},
 	} {
 		t.Run(name, func(t *testing.T) {
-			result := r.take(letter(strings.ReplaceAll(name, " ", "-"), quote, tc.head...))
+			result := r.take(patronEmail(strings.ReplaceAll(name, " ", "-"), quote, tc.head...))
 			if result.Value != tc.want {
 				t.Fatalf("became %q in ticket %d, want %q", result.Value, result.Ticket, tc.want)
 			}
@@ -130,7 +130,7 @@ func TestMailThatIsNotAcknowledged(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := newRig(t)
-			result := r.take(letter("1", "Good day", head...))
+			result := r.take(patronEmail("1", "Good day", head...))
 			for _, e := range r.desk.Entries(result.Ticket) {
 				if e.Mail != desk.OutNone {
 					t.Errorf("a mail goes out: %+v", e)
@@ -147,8 +147,8 @@ func TestMailThatIsNotAcknowledged(t *testing.T) {
 func TestMailLoop(t *testing.T) {
 	r := newRig(t)
 	for name, m := range map[string]string{
-		"by too many servers": strings.Repeat("Received: by a.example; now\r\n", maxServerHops+1) + letter("1", "x"),
-		"by too many desks":   letter("2", "x", "X-Refdesk-Hop: 6"),
+		"by too many servers": strings.Repeat("Received: by a.example; now\r\n", maxServerHops+1) + patronEmail("1", "x"),
+		"by too many desks":   patronEmail("2", "x", "X-Refdesk-Hop: 6"),
 	} {
 		if _, err := r.inbox.Receive(t.Context(), Envelope{}, strings.NewReader(m)); !errors.Is(err, ErrLoop) {
 			t.Errorf("%s: got %v, want ErrLoop", name, err)
@@ -156,7 +156,7 @@ func TestMailLoop(t *testing.T) {
 	}
 
 	for range 5 { // programs that say the same again and again
-		r.take(letter(time.Now().String(), "I am not here, but I say nothing about being a program."))
+		r.take(patronEmail(time.Now().String(), "I am not here, but I say nothing about being a program."))
 	}
 
 	acks := 0
@@ -176,7 +176,7 @@ func TestMailLoop(t *testing.T) {
 func TestMailToSeveralDepartments(t *testing.T) {
 	r := newRig(t)
 	for department, to := range map[string]string{"reference": "reference@desk.test", "digital": "digital@desk.test"} {
-		result := r.take(letter(department, "For "+department, "To: Somebody <"+to+">, x@y.example"))
+		result := r.take(patronEmail(department, "For "+department, "To: Somebody <"+to+">, x@y.example"))
 		r.desk.Read(func(rd desk.Reader) error {
 			ticket, err := rd.Ticket(result.Ticket)
 			if err == nil && ticket.Department != department {
@@ -204,19 +204,19 @@ func TestTorture(t *testing.T) {
 		"a header without end":     "From: a@b.example\r\nX: " + strings.Repeat("x", 3<<20) + "\r\n\r\ntext",
 		"20,000 fields":            "From: a@b.example\r\n" + strings.Repeat("X-A: b\r\n", 20000) + "\r\ntext",
 		"5,000 parts":              "From: a@b.example\r\nContent-Type: multipart/mixed; boundary=a\r\n\r\n" + strings.Repeat("--a\r\nContent-Disposition: attachment; filename=x\r\n\r\nx\r\n", 5000),
-		"an address like a novel":  letter("1", "x", "From: "+strings.Repeat("a", 5000)+"@b.example"),
-		"an id like a novel":       letter("1", "x", "Message-ID: <"+strings.Repeat("a", 5000)+"@b.example>"),
-		"a subject that injects":   letter("1", "x", "Subject: =?utf-8?q?a=0D=0ABcc:_x@y.example?="),
-		"a sender that injects":    letter("1", "x", "From: =?utf-8?q?a=0D=0ABcc:_x?= <a@b.example>"),
-		"NUL everywhere":           strings.ReplaceAll(letter("1", "te\x00xt"), "Alice", "Al\x00ice"),
-		"10,000 recipients":        letter("1", "x", "To: "+strings.Repeat("a@b.example, ", 10000)),
-		"10,000 references":        letter("1", "x", "References: "+strings.Repeat("<a@b.example> ", 10000)),
-		"a text of a megabyte":     letter("1", strings.Repeat("word ", 200000)),
-		"HTML that does things":    letter("1", "<script>alert(1)</script><img src=x onerror=alert(1)>", "Content-Type: text/html"),
-		"an unknown charset":       letter("1", "\xe9\xe8", "Content-Type: text/plain; charset=x-klingon"),
-		"broken base64":            letter("1", "!!!!", "Content-Transfer-Encoding: base64"),
-		"a name of direction":      letter("1", "x", "From: \u202egro.knab@pleh\u202c <a@b.example>"),
-		"an attachment with paths": letter("1", "--a\nContent-Disposition: attachment; filename=\"../../etc/passwd\"\n\nx\n--a--", "Content-Type: multipart/mixed; boundary=a"),
+		"an address like a novel":  patronEmail("1", "x", "From: "+strings.Repeat("a", 5000)+"@b.example"),
+		"an id like a novel":       patronEmail("1", "x", "Message-ID: <"+strings.Repeat("a", 5000)+"@b.example>"),
+		"a subject that injects":   patronEmail("1", "x", "Subject: =?utf-8?q?a=0D=0ABcc:_x@y.example?="),
+		"a sender that injects":    patronEmail("1", "x", "From: =?utf-8?q?a=0D=0ABcc:_x?= <a@b.example>"),
+		"NUL everywhere":           strings.ReplaceAll(patronEmail("1", "te\x00xt"), "Alice", "Al\x00ice"),
+		"10,000 recipients":        patronEmail("1", "x", "To: "+strings.Repeat("a@b.example, ", 10000)),
+		"10,000 references":        patronEmail("1", "x", "References: "+strings.Repeat("<a@b.example> ", 10000)),
+		"a text of a megabyte":     patronEmail("1", strings.Repeat("word ", 200000)),
+		"HTML that does things":    patronEmail("1", "<script>alert(1)</script><img src=x onerror=alert(1)>", "Content-Type: text/html"),
+		"an unknown charset":       patronEmail("1", "\xe9\xe8", "Content-Type: text/plain; charset=x-klingon"),
+		"broken base64":            patronEmail("1", "!!!!", "Content-Transfer-Encoding: base64"),
+		"a name of direction":      patronEmail("1", "x", "From: \u202egro.knab@pleh\u202c <a@b.example>"),
+		"an attachment with paths": patronEmail("1", "--a\nContent-Disposition: attachment; filename=\"../../etc/passwd\"\n\nx\n--a--", "Content-Type: multipart/mixed; boundary=a"),
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := newRig(t)
@@ -248,7 +248,7 @@ func TestTorture(t *testing.T) {
 // Receive returns an error unless the commit is confirmed, and a retry creates no duplicate.
 func TestNothingIsKnownWithoutCommit(t *testing.T) {
 	r := newRig(t)
-	m := letter("1", "x")
+	m := patronEmail("1", "x")
 	r.blobs.Refuse(errors.New("the disk is full"))
 	if _, err := r.inbox.Receive(t.Context(), Envelope{}, strings.NewReader(m)); err == nil {
 		t.Error("taken without its original")
@@ -287,7 +287,7 @@ func TestRefusedByTheDesk(t *testing.T) {
 		return nil
 	})
 
-	e := r.entry(r.take(letter("1", "x")))
+	e := r.entry(r.take(patronEmail("1", "x")))
 	if e.Blob == "" || len(e.Problems) == 0 {
 		t.Errorf("got %+v, want the original and a problem", e)
 	}
@@ -296,7 +296,7 @@ func TestRefusedByTheDesk(t *testing.T) {
 // An attachment cut off by the size limit is not presented as a complete file.
 func TestTruncatedAttachment(t *testing.T) {
 	r := newRig(t)
-	m := letter("1", "--a\n\nTwo scans.\n--a\nContent-Disposition: attachment; filename=one.pdf\n\nwhole\n--a\nContent-Disposition: attachment; filename=two.pdf\n\na piece",
+	m := patronEmail("1", "--a\n\nTwo scans.\n--a\nContent-Disposition: attachment; filename=one.pdf\n\nwhole\n--a\nContent-Disposition: attachment; filename=two.pdf\n\na piece",
 		"Content-Type: multipart/mixed; boundary=a")
 	result, err := r.inbox.Receive(t.Context(), Envelope{Mailbox: "desk", Cut: true, Size: 61_000_000}, strings.NewReader(m))
 	if err != nil {
@@ -312,7 +312,7 @@ func TestTruncatedAttachment(t *testing.T) {
 // A message that consists only of an attached email shows that email's text and attachments.
 func TestForwarded(t *testing.T) {
 	r := newRig(t)
-	e := r.entry(r.take(letter("1", "--a\nContent-Type: message/rfc822\n\nFrom: Shop <shop@b.example>\nSubject: Your order\nContent-Type: multipart/mixed; boundary=b\n\n--b\n\nIt is late.\n--b\n"+
+	e := r.entry(r.take(patronEmail("1", "--a\nContent-Type: message/rfc822\n\nFrom: Shop <shop@b.example>\nSubject: Your order\nContent-Type: multipart/mixed; boundary=b\n\n--b\n\nIt is late.\n--b\n"+
 		"Content-Disposition: attachment; filename=bill.pdf\n\n%PDF\n--b--\n--a--", "Content-Type: multipart/mixed; boundary=a")))
 	if want := "Forwarded e-mail\nFrom: Shop <shop@b.example>\nSubject: Your order\n\nIt is late."; e.Text != want || len(e.Files) != 2 || e.Files[1].Name != "bill.pdf" {
 		t.Errorf("got %q with %+v", e.Text, e.Files)
@@ -325,7 +325,7 @@ func TestEnvelopeIsTraced(t *testing.T) {
 	from := "alice@patron.test"
 	result, err := r.inbox.Receive(t.Context(), Envelope{
 		Mailbox: "lmtp", From: &from, To: []string{"help+" + r.keys.ReplyTag(ticket) + "@desk.test"},
-	}, strings.NewReader(letter("1", "Yes", "To: undisclosed-recipients:;")))
+	}, strings.NewReader(patronEmail("1", "Yes", "To: undisclosed-recipients:;")))
 	if err != nil || result.Ticket != ticket {
 		t.Errorf("got %+v, %v; the token stands in the envelope alone", result, err)
 	}
@@ -367,7 +367,7 @@ func TestLargeMail(t *testing.T) {
 	r.inbox.blobs = g // the tests' own blobs are memory
 	line := strings.Repeat("QUJD", 19) + "\r\n"
 	body := strings.Repeat(line, 40_000_000/len(line))
-	m := letter("1", "", "MIME-Version: 1.0", "Content-Type: multipart/mixed; boundary=a") +
+	m := patronEmail("1", "", "MIME-Version: 1.0", "Content-Type: multipart/mixed; boundary=a") +
 		"--a\r\n\r\nSee the scan.\r\n--a\r\nContent-Type: application/pdf\r\nContent-Transfer-Encoding: base64\r\nContent-Disposition: attachment; filename=scan.pdf\r\n\r\n" + body + "--a--\r\n"
 	g.look()
 	before := g.most
@@ -397,17 +397,17 @@ func TestLargeMail(t *testing.T) {
 func TestForwardedMail(t *testing.T) {
 	r := newRig(t)
 	const root = "\n\nOn Monday, 7 September 2026 at 10:00 Tom Lane <tom@school.test> wrote:\n> Shall we visit the library?"
-	first := r.take(letter("1", "May we come?"+root, "In-Reply-To: <root@school.test>", "References: <root@school.test>"))
+	first := r.take(patronEmail("1", "May we come?"+root, "In-Reply-To: <root@school.test>", "References: <root@school.test>"))
 	if e := r.entry(first); !strings.Contains(e.Text, "Shall we visit the library?") {
 		t.Errorf("of the first mail staff see %q", e.Text)
 	}
 
-	again := r.take(letter("2", "We are 24."+root, "In-Reply-To: <root@school.test>", "References: <root@school.test>"))
+	again := r.take(patronEmail("2", "We are 24."+root, "In-Reply-To: <root@school.test>", "References: <root@school.test>"))
 	if e := r.entry(again); again.Ticket != first.Ticket || e.Text != "We are 24." {
 		t.Errorf("of the next mail in the thread staff see %q, in ticket %d", e.Text, again.Ticket)
 	}
 
-	forwarded := r.take(letter("3", "Is this right?\n\n---------- Forwarded message ---------\nFrom: Catalogue <cat@desk.test>\nDate: Thu, Dec 17, 2026 at 9:14 AM\nSubject: Fine\nTo: <alice@patron.test>\n\n\nYou owe 4.20 for The Sea.",
+	forwarded := r.take(patronEmail("3", "Is this right?\n\n---------- Forwarded message ---------\nFrom: Catalogue <cat@desk.test>\nDate: Thu, Dec 17, 2026 at 9:14 AM\nSubject: Fine\nTo: <alice@patron.test>\n\n\nYou owe 4.20 for The Sea.",
 		"Subject: Fwd: Fine", "In-Reply-To: <1@patron.test>"))
 	if e := r.entry(forwarded); forwarded.Ticket != first.Ticket || !strings.Contains(e.Text, "Is this right?") || !strings.Contains(e.Text, "cat@desk.test") || !strings.Contains(e.Text, "You owe 4.20 for The Sea.") {
 		t.Errorf("of a forwarded mail staff see %q, in ticket %d", e.Text, forwarded.Ticket)

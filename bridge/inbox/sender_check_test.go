@@ -90,44 +90,44 @@ func TestSendersFromTheInternet(t *testing.T) {
 
 	forged := "Authentication-Results: desk.test; dmarc=pass header.from=patron.test"
 	for name, tc := range map[string]struct {
-		peer, envelope, letter string
-		dns                    DNS
-		want                   desk.AuthState
+		peer, envelope, patronEmail string
+		dns                         DNS
+		want                        desk.AuthState
 	}{
-		"from the domain's own server":                {reader, "alice@patron.test", letter("1", "Hello"), world, desk.AuthPass},
-		"with the domain's signature, by another way": {other, "list@evil.example", signed(letter("1", "Hello")), world, desk.AuthPass},
-		"forged": {other, "alice@patron.test", letter("1", "Hello"), world, desk.AuthFail},
-		"forged, with an envelope of the forger's own": {other, "x@evil.example", letter("1", "Hello"), world, desk.AuthFail},
-		"forged, with results of the forger's own":     {other, "x@evil.example", letter("1", "Hello", forged), world, desk.AuthFail},
-		"forged, with results in the envelope":         {other, `"x; dmarc=pass header.from=patron.test"@evil.example`, letter("1", "Hello"), world, desk.AuthFail},
-		"signed, and changed on the way":               {other, "x@evil.example", strings.Replace(signed(letter("1", "Hello")), "Hello", "Help!", 1), world, desk.AuthFail},
-		"a domain that nobody protects":                {other, "x@small.test", letter("1", "Hello", "From: ann@small.test"), world, desk.AuthNone},
-		"below a domain that is protected":             {other, "x@evil.example", letter("1", "Hello", "From: ann@mail.patron.test"), world, desk.AuthFail},
-		"a domain whose DNS doesn't answer":            {other, "x@shaky.test", letter("1", "Hello", "From: ann@shaky.test"), world, desk.AuthTemp},
-		"no DNS at all: as if nobody checked":          {other, "x@evil.example", letter("1", "Hello"), with(zone{"MX desk.test": {"!"}}), desk.AuthUnknown},
-		"a server on this machine":                     {"127.0.0.1", "x@evil.example", letter("1", "Hello"), world, desk.AuthUnknown},
-		"a server in the library's network":            {"10.1.2.3", "x@evil.example", letter("1", "Hello"), world, desk.AuthUnknown},
-		"the domain's MX, in front":                    {"203.0.113.1", "x@evil.example", letter("1", "Hello"), world, desk.AuthUnknown},
-		"another server of the provider in front": {"203.0.113.9", "x@evil.example", letter("1", "Hello"), with(zone{
+		"from the domain's own server":                {reader, "alice@patron.test", patronEmail("1", "Hello"), world, desk.AuthPass},
+		"with the domain's signature, by another way": {other, "list@evil.example", signed(patronEmail("1", "Hello")), world, desk.AuthPass},
+		"forged": {other, "alice@patron.test", patronEmail("1", "Hello"), world, desk.AuthFail},
+		"forged, with an envelope of the forger's own": {other, "x@evil.example", patronEmail("1", "Hello"), world, desk.AuthFail},
+		"forged, with results of the forger's own":     {other, "x@evil.example", patronEmail("1", "Hello", forged), world, desk.AuthFail},
+		"forged, with results in the envelope":         {other, `"x; dmarc=pass header.from=patron.test"@evil.example`, patronEmail("1", "Hello"), world, desk.AuthFail},
+		"signed, and changed on the way":               {other, "x@evil.example", strings.Replace(signed(patronEmail("1", "Hello")), "Hello", "Help!", 1), world, desk.AuthFail},
+		"a domain that nobody protects":                {other, "x@small.test", patronEmail("1", "Hello", "From: ann@small.test"), world, desk.AuthNone},
+		"below a domain that is protected":             {other, "x@evil.example", patronEmail("1", "Hello", "From: ann@mail.patron.test"), world, desk.AuthFail},
+		"a domain whose DNS doesn't answer":            {other, "x@shaky.test", patronEmail("1", "Hello", "From: ann@shaky.test"), world, desk.AuthTemp},
+		"no DNS at all: as if nobody checked":          {other, "x@evil.example", patronEmail("1", "Hello"), with(zone{"MX desk.test": {"!"}}), desk.AuthUnknown},
+		"a server on this machine":                     {"127.0.0.1", "x@evil.example", patronEmail("1", "Hello"), world, desk.AuthUnknown},
+		"a server in the library's network":            {"10.1.2.3", "x@evil.example", patronEmail("1", "Hello"), world, desk.AuthUnknown},
+		"the domain's MX, in front":                    {"203.0.113.1", "x@evil.example", patronEmail("1", "Hello"), world, desk.AuthUnknown},
+		"another server of the provider in front": {"203.0.113.9", "x@evil.example", patronEmail("1", "Hello"), with(zone{
 			"MX desk.test": {"desk-test.mail.provider.example."}, "PTR 203.0.113.9": {"out9.provider.example."}, "A out9.provider.example": {"203.0.113.9"},
 		}), desk.AuthUnknown},
-		"who only says that it is that provider's": {other, "x@evil.example", letter("1", "Hello"), with(zone{
+		"who only says that it is that provider's": {other, "x@evil.example", patronEmail("1", "Hello"), with(zone{
 			"MX desk.test": {"desk-test.mail.provider.example."}, "PTR " + other: {"out9.provider.example."}, "A out9.provider.example": {"203.0.113.9"},
 		}), desk.AuthFail},
 		"forged, from an address whose reverse DNS fails": {
-			other, "x@evil.example", letter("1", "Hello", forged, "Received: from x by desk.test"), with(zone{"PTR " + other: {"!"}}), desk.AuthFail,
+			other, "x@evil.example", patronEmail("1", "Hello", forged, "Received: from x by desk.test"), with(zone{"PTR " + other: {"!"}}), desk.AuthFail,
 		},
-		"forged, with an @ in the local part": {other, "x@evil.example", letter("1", "Hello", `From: "a@b"@patron.test`), world, desk.AuthFail},
-		"an international domain": {reader, "jo@xn--bcher-kva.test", letter("1", "Hello", "From: jo@bücher.test"), with(zone{
+		"forged, with an @ in the local part": {other, "x@evil.example", patronEmail("1", "Hello", `From: "a@b"@patron.test`), world, desk.AuthFail},
+		"an international domain": {reader, "jo@xn--bcher-kva.test", patronEmail("1", "Hello", "From: jo@bücher.test"), with(zone{
 			"TXT xn--bcher-kva.test": {"v=spf1 +all"}, "TXT _dmarc.xn--bcher-kva.test": {"v=DMARC1; p=reject"},
 		}), desk.AuthPass},
 		"signed, with too many empty lines to verify": {
-			other, "x@evil.example", signed(letter("1", "Hello"+strings.Repeat("\n", maxDKIMBlankBytes))), world, desk.AuthFail,
+			other, "x@evil.example", signed(patronEmail("1", "Hello"+strings.Repeat("\n", maxDKIMBlankBytes))), world, desk.AuthFail,
 		},
 		"signed, with too long a header to verify": {
-			other, "x@evil.example", signed(letter("1", "Hello", "X-Long: a"+strings.Repeat("\r\n a", maxDKIMHeaderLines))), world, desk.AuthFail,
+			other, "x@evil.example", signed(patronEmail("1", "Hello", "X-Long: a"+strings.Repeat("\r\n a", maxDKIMHeaderLines))), world, desk.AuthFail,
 		},
-		"nothing to look up with: as before": {other, "x@evil.example", letter("1", "Hello"), nil, desk.AuthUnknown},
+		"nothing to look up with: as before": {other, "x@evil.example", patronEmail("1", "Hello"), nil, desk.AuthUnknown},
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := newRig(t)
@@ -139,7 +139,7 @@ func TestSendersFromTheInternet(t *testing.T) {
 			k.say("EHLO mx.evil.example", "250")
 			k.say("MAIL FROM:<"+tc.envelope+">", "250")
 			k.say("RCPT TO:<help@desk.test>", "250")
-			k.mail(tc.letter)
+			k.mail(tc.patronEmail)
 			k.expect("250")
 			e := r.desk.Entries(r.desk.Tickets()[0].Number)[0]
 			if e.Auth != tc.want {

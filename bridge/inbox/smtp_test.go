@@ -136,7 +136,7 @@ func TestListenerTakesItsOwnMailOnly(t *testing.T) {
 		k.say("RCPT TO:<"+to+">", want)
 	}
 
-	k.mail(letter("1", "Hello"))
+	k.mail(patronEmail("1", "Hello"))
 	k.expect("250")
 	if n := len(r.desk.Tickets()); n != 1 {
 		t.Errorf("%d tickets, want 1: a mail to two departments is one question", n)
@@ -144,7 +144,7 @@ func TestListenerTakesItsOwnMailOnly(t *testing.T) {
 
 	k.say("MAIL FROM:<>", "250")
 	k.say("RCPT TO:<help@desk.test>", "250")
-	k.mail(letter("2", "I am away"))
+	k.mail(patronEmail("2", "I am away"))
 	k.expect("250")
 	all := r.desk.Tickets()
 	if e := r.desk.Entries(all[len(all)-1].Number); len(e) != 1 || !e[0].Auto {
@@ -195,7 +195,7 @@ func TestListenerAnswersAfterTheCommit(t *testing.T) {
 		k.say("HELO x", "250")
 		k.say("MAIL FROM:<alice@patron.test>", "250")
 		k.say("RCPT TO:<help@desk.test>", "250")
-		k.mail(letter("1", "x"))
+		k.mail(patronEmail("1", "x"))
 		k.expect(want)
 	}
 
@@ -228,7 +228,7 @@ func TestLMTPAnswersForEachRecipient(t *testing.T) {
 		return nil
 	})
 
-	k.mail(letter("1", "x"))
+	k.mail(patronEmail("1", "x"))
 	k.expect("250")
 	k.expect("451")
 	k.expect("250")

@@ -59,7 +59,7 @@ func eachServer(t *testing.T, test func(*testing.T, swept)) {
 
 // from returns an email whose sender and text are both name.
 func from(name string, more ...string) string {
-	return letter(name, "Text of "+name+".", append([]string{"From: " + name + "@patron.test"}, more...)...)
+	return patronEmail(name, "Text of "+name+".", append([]string{"From: " + name + "@patron.test"}, more...)...)
 }
 
 // names returns the sorted names of the emails in a folder; see from.

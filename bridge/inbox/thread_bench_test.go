@@ -31,7 +31,7 @@ func receiveThread(b *testing.B, count int, quotes bool) {
 	quote := ""
 	for i := range count {
 		text := strings.Repeat(fmt.Sprintf("Is volume %d of the atlas on the shelf, and may I take photos of it?\n", i), 8)
-		message := letter(fmt.Sprint(i), text+"\n-- \nAlice Moor\n"+quote, "In-Reply-To: <0@patron.test>")
+		message := patronEmail(fmt.Sprint(i), text+"\n-- \nAlice Moor\n"+quote, "In-Reply-To: <0@patron.test>")
 		result, err := ib.Receive(b.Context(), Envelope{Mailbox: "smtp"}, strings.NewReader(message))
 		if err != nil || result.Ticket != 1 {
 			b.Fatalf("got ticket %d, %v, want ticket 1", result.Ticket, err)

@@ -39,15 +39,15 @@ func TestReplies(t *testing.T) {
 		},
 	} {
 		r := newRig(t)
-		r.take(letter("1", asked))
-		e := r.entry(r.take(letter("2", tc.body, tc.head, "In-Reply-To: <1@patron.test>")))
+		r.take(patronEmail("1", asked))
+		e := r.entry(r.take(patronEmail("2", tc.body, tc.head, "In-Reply-To: <1@patron.test>")))
 		if e.Text != tc.want || e.Inline != tc.inline || e.NewSubject != tc.newSubject {
 			t.Errorf("%s: %q, between the lines %v, new subject %v; want %q", name, e.Text, e.Inline, e.NewSubject, tc.want)
 		}
 	}
 
 	r := newRig(t)
-	result := r.take(letter("1", photo+"--b--", parts, "Subject:"))
+	result := r.take(patronEmail("1", photo+"--b--", parts, "Subject:"))
 	if ticket, _ := r.ticket(result.Ticket); r.entry(result).Text != "" || ticket.Subject != "card.jpg" {
 		t.Errorf("a first mail with a photo alone says %q, under %q", r.entry(result).Text, ticket.Subject)
 	}

@@ -27,9 +27,9 @@ func (s *flakyStore) View(ctx context.Context, by desk.Actor, f func(desk.Reader
 
 func TestFailedTokenLookupRetriesEmail(t *testing.T) {
 	r := newRig(t)
-	ticket := r.take(letter("1", "A question.")).Ticket
+	ticket := r.take(patronEmail("1", "A question.")).Ticket
 	tag := r.keys.BoundTo(r.desk.Tickets()[0].Opened).ReplyTag(ticket)
-	followUp := letter("2", "More.", "To: help+"+tag+"@desk.test", "Subject: Other")
+	followUp := patronEmail("2", "More.", "To: help+"+tag+"@desk.test", "Subject: Other")
 
 	r.inbox.store = &flakyStore{Store: r.desk, failing: 2} // the first View reads the departments
 	_, err := r.inbox.Receive(t.Context(), Envelope{Mailbox: "smtp"}, strings.NewReader(followUp))
@@ -43,7 +43,7 @@ func TestFailedTokenLookupRetriesEmail(t *testing.T) {
 
 func TestListenerVerifiesBoundBounceAddress(t *testing.T) {
 	r := newRig(t)
-	ticket := r.take(letter("1", "A question.")).Ticket
+	ticket := r.take(patronEmail("1", "A question.")).Ticket
 	r.desk.Admin(&desk.ComposeMail{
 		Ticket: ticket, Entry: 2, MessageID: "<ack@desk.test>", Date: desk.TimeOf(r.desk.Now()), From: "help@desk.test", Body: []byte("Thanks."),
 	})

@@ -12,7 +12,7 @@ func TestUnusualAddressesNeedNoSMTPUTF8(t *testing.T) {
 	c := (&Route{Config: s.config()}).Connection()
 	defer func() { _ = c.Close() }()
 
-	m := Mail{From: "help@bücher.test", To: []string{"jo@München.test", `ann\x{20}lee@patron.test`}, Body: letter.Body}
+	m := Mail{From: "help@bücher.test", To: []string{"jo@München.test", `ann\x{20}lee@patron.test`}, Body: testMail.Body}
 	if _, err := c.Send(t.Context(), m, Hooks{}); err != nil {
 		t.Fatal(err)
 	}

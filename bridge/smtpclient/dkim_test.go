@@ -69,7 +69,7 @@ func TestSignatures(t *testing.T) {
 	}
 
 	w := (&Route{Config: c}).Connection()
-	m := letter
+	m := testMail
 	m.Body = []byte("From: help@desk.test\r\nTo: alice@patron.test\r\nSubject: Books\r\nMessage-ID: <1@desk.test>\r\n\r\nYes.\r\n")
 	if _, err := w.Send(t.Context(), m, Hooks{}); err != nil {
 		t.Fatal(err)

@@ -26,7 +26,7 @@ func TestUnexplainedRefusals(t *testing.T) {
 		{"DOT", "552 5.3.4 too large", false},
 	} {
 		s := newServer(t, map[string]string{tc.command: tc.reply + "\r\n"})
-		_, err := (&Route{Config: s.config()}).Connection().Send(t.Context(), letter, Hooks{})
+		_, err := (&Route{Config: s.config()}).Connection().Send(t.Context(), testMail, Hooks{})
 		if e, ok := errors.AsType[*Error](err); !ok || e.Unexplained != tc.want {
 			t.Errorf("%s: got %#v, want Unexplained = %t", tc.reply, err, tc.want)
 		}

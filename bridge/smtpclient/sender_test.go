@@ -12,7 +12,7 @@ import (
 )
 
 // bounces is a mail whose envelope names the address that bounces tell it by.
-var bounces = Mail{From: "bounce+1.abc@desk.test", Plain: "help@desk.test", To: letter.To, Body: letter.Body}
+var bounces = Mail{From: "bounce+1.abc@desk.test", Plain: "help@desk.test", To: testMail.To, Body: testMail.Body}
 
 // If the server rejects the VERP sender at MAIL, RCPT or the end of DATA, all of the account's
 // connections fall back to the plain address.
@@ -89,7 +89,7 @@ func TestServerThatIsGreetedOnce(t *testing.T) {
 	defer func() { _ = w.Close() }()
 
 	for range 3 {
-		if _, err := w.Send(t.Context(), letter, Hooks{}); err != nil {
+		if _, err := w.Send(t.Context(), testMail, Hooks{}); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -109,7 +109,7 @@ func TestConnectionThatIsAtFault(t *testing.T) {
 
 			asked := 0
 			s.heal("MAIL")
-			if _, err := w.Send(t.Context(), letter, Hooks{BeforeDot: func(context.Context) error { asked++; return nil }}); err != nil {
+			if _, err := w.Send(t.Context(), testMail, Hooks{BeforeDot: func(context.Context) error { asked++; return nil }}); err != nil {
 				t.Fatal(err)
 			}
 			if s.conns != 2 || asked != 1 {

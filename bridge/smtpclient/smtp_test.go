@@ -195,7 +195,7 @@ func (s *server) config() Config {
 	return Config{Server: maildial.Server{Address: s.l.Addr().String(), TLS: maildial.NoTLS}, Hello: "desk.test"}
 }
 
-var letter = Mail{
+var testMail = Mail{
 	From: "help@desk.test",
 	To:   []string{"alice@patron.test"},
 	Body: []byte("Subject: x\r\n\r\nhello\r\n.dot\r\n"),
@@ -203,7 +203,7 @@ var letter = Mail{
 
 // Each kind of SMTP response maps to the expected result or error kind.
 func TestSend(t *testing.T) {
-	two := Mail{From: letter.From, To: []string{"alice@patron.test", "bob@patron.test"}, Body: letter.Body}
+	two := Mail{From: testMail.From, To: []string{"alice@patron.test", "bob@patron.test"}, Body: testMail.Body}
 	for name, tc := range map[string]struct {
 		answers map[string]string
 		mail    Mail
@@ -211,52 +211,52 @@ func TestSend(t *testing.T) {
 		err     *Error
 		sent    int
 	}{
-		"taken: the queue id is kept":                   {nil, letter, Result{QueueID: "4B3F0C"}, nil, 1},
+		"taken: the queue id is kept":                   {nil, testMail, Result{QueueID: "4B3F0C"}, nil, 1},
 		"one recipient unknown: the others get it":      {map[string]string{"RCPT TO:<bob": "550 5.1.1 no such user\r\n"}, two, Result{QueueID: "4B3F0C", Refused: []Refusal{{"bob@patron.test", "550 5.1.1: no such user", true}}}, nil, 1},
 		"one recipient busy: to be tried again":         {map[string]string{"RCPT TO:<bob": "450 4.2.1 greylisted\r\n"}, two, Result{QueueID: "4B3F0C", Later: []Refusal{{"bob@patron.test", "450 4.2.1: greylisted", false}}}, nil, 1},
 		"all recipients unknown: never, a bad address":  {map[string]string{"RCPT": "550 5.1.1 no such user\r\n"}, two, Result{}, &Error{Kind: Never, Why: "550 5.1.1: no such user", Hard: true}, 0},
-		"mailbox full for good: never, a good address":  {map[string]string{"RCPT": "552 5.2.2 mailbox full\r\n"}, letter, Result{}, &Error{Kind: Never, Why: "552 5.2.2: mailbox full"}, 0},
-		"all recipients busy: later":                    {map[string]string{"RCPT": "450 4.2.0 greylisted\r\n"}, letter, Result{}, &Error{Kind: Later, Why: "450 4.2.0: greylisted"}, 0},
-		"refused for its content: never":                {map[string]string{"DOT": "554 5.7.1 spam\r\n"}, letter, Result{}, &Error{Kind: Never, Why: "554 5.7.1: spam"}, 1},
-		"deferred at the dot: later":                    {map[string]string{"DOT": "451 4.3.0 try again\r\n"}, letter, Result{}, &Error{Kind: Later, Why: "451 4.3.0: try again"}, 1},
-		"the connection ends at the dot: unsure":        {map[string]string{"DOT": ""}, letter, Result{}, &Error{Kind: OutcomeUnknown, Why: "the connection closed before the server confirmed the message: EOF"}, 1},
-		"the connection ends before: the account rests": {map[string]string{"DATA": ""}, letter, Result{}, &Error{Kind: Account, Why: "the connection to the mail server was lost: EOF"}, 0},
-		"shutting down: the account rests":              {map[string]string{"RCPT": "421 4.3.2 shutting down\r\n"}, letter, Result{}, &Error{Kind: Account, Why: "421 4.3.2: shutting down"}, 0},
-		"sign-in wanted: the account rests, lastingly": {map[string]string{"MAIL": "530 5.7.0 authenticate\r\n"}, letter, Result{}, &Error{
+		"mailbox full for good: never, a good address":  {map[string]string{"RCPT": "552 5.2.2 mailbox full\r\n"}, testMail, Result{}, &Error{Kind: Never, Why: "552 5.2.2: mailbox full"}, 0},
+		"all recipients busy: later":                    {map[string]string{"RCPT": "450 4.2.0 greylisted\r\n"}, testMail, Result{}, &Error{Kind: Later, Why: "450 4.2.0: greylisted"}, 0},
+		"refused for its content: never":                {map[string]string{"DOT": "554 5.7.1 spam\r\n"}, testMail, Result{}, &Error{Kind: Never, Why: "554 5.7.1: spam"}, 1},
+		"deferred at the dot: later":                    {map[string]string{"DOT": "451 4.3.0 try again\r\n"}, testMail, Result{}, &Error{Kind: Later, Why: "451 4.3.0: try again"}, 1},
+		"the connection ends at the dot: unsure":        {map[string]string{"DOT": ""}, testMail, Result{}, &Error{Kind: OutcomeUnknown, Why: "the connection closed before the server confirmed the message: EOF"}, 1},
+		"the connection ends before: the account rests": {map[string]string{"DATA": ""}, testMail, Result{}, &Error{Kind: Account, Why: "the connection to the mail server was lost: EOF"}, 0},
+		"shutting down: the account rests":              {map[string]string{"RCPT": "421 4.3.2 shutting down\r\n"}, testMail, Result{}, &Error{Kind: Account, Why: "421 4.3.2: shutting down"}, 0},
+		"sign-in wanted: the account rests, lastingly": {map[string]string{"MAIL": "530 5.7.0 authenticate\r\n"}, testMail, Result{}, &Error{
 			Kind:    Account,
 			Why:     "530 5.7.0: authenticate",
 			Lasting: true,
 		}, 0},
-		"a day's mails are used up: the account rests": {map[string]string{"RCPT": "550 5.4.5 Daily user sending limit exceeded\r\n"}, letter, Result{}, &Error{
+		"a day's mails are used up: the account rests": {map[string]string{"RCPT": "550 5.4.5 Daily user sending limit exceeded\r\n"}, testMail, Result{}, &Error{
 			Kind:  Account,
 			Why:   "550 5.4.5: Daily user sending limit exceeded",
 			Limit: true,
 		}, 0},
-		"a stopped account: it rests, lastingly": {map[string]string{"DOT": "550 5.1.8 Access denied, bad outbound sender\r\n"}, letter, Result{}, &Error{
+		"a stopped account: it rests, lastingly": {map[string]string{"DOT": "550 5.1.8 Access denied, bad outbound sender\r\n"}, testMail, Result{}, &Error{
 			Kind:    Account,
 			Why:     "550 5.1.8: Access denied, bad outbound sender",
 			Lasting: true,
 		}, 1},
-		"a sender that isn't taken: the account rests": {map[string]string{"MAIL": "550 no\r\n"}, letter, Result{}, &Error{Kind: Account, Why: "550: no", Lasting: true}, 0},
-		"another's sender: the account rests": {map[string]string{"RCPT": "553 5.7.1 <help@desk.test>: Sender address rejected: not owned by user desk\r\n"}, letter, Result{}, &Error{
+		"a sender that isn't taken: the account rests": {map[string]string{"MAIL": "550 no\r\n"}, testMail, Result{}, &Error{Kind: Account, Why: "550: no", Lasting: true}, 0},
+		"another's sender: the account rests": {map[string]string{"RCPT": "553 5.7.1 <help@desk.test>: Sender address rejected: not owned by user desk\r\n"}, testMail, Result{}, &Error{
 			Kind:    Account,
 			Why:     "553 5.7.1: <help@desk.test>: Sender address rejected: not owned by user desk",
 			Lasting: true,
 		}, 0},
-		"a bad sequence: the connection's fault": {map[string]string{"MAIL": "503 5.5.1 greet me first\r\n"}, letter, Result{}, &Error{Kind: Account, Why: "503 5.5.1: greet me first"}, 0},
-		"too large: never":                       {map[string]string{"MAIL": "552 5.3.4 too large\r\n"}, letter, Result{}, &Error{Kind: Never, Why: "552 5.3.4: too large"}, 0},
-		"no greeting: the account rests":         {map[string]string{"GREETING": "554 go away\r\n"}, letter, Result{}, &Error{Kind: Account, Why: "the mail server refused the connection: 554: go away"}, 0},
+		"a bad sequence: the connection's fault": {map[string]string{"MAIL": "503 5.5.1 greet me first\r\n"}, testMail, Result{}, &Error{Kind: Account, Why: "503 5.5.1: greet me first"}, 0},
+		"too large: never":                       {map[string]string{"MAIL": "552 5.3.4 too large\r\n"}, testMail, Result{}, &Error{Kind: Never, Why: "552 5.3.4: too large"}, 0},
+		"no greeting: the account rests":         {map[string]string{"GREETING": "554 go away\r\n"}, testMail, Result{}, &Error{Kind: Account, Why: "the mail server refused the connection: 554: go away"}, 0},
 		"letters that the server doesn't take: never": {nil, Mail{
-			From: letter.From,
+			From: testMail.From,
 			To:   []string{"jürgen@patron.test"},
-			Body: letter.Body,
+			Body: testMail.Body,
 		}, Result{}, &Error{Kind: Never, Why: "550 5.6.7: an address contains non-ASCII characters, which the mail server doesn't support (SMTPUTF8)"}, 0},
 		"an address that isn't one is never sent": {nil, Mail{
-			From: letter.From,
+			From: testMail.From,
 			To:   []string{"a b@patron.test"},
-			Body: letter.Body,
+			Body: testMail.Body,
 		}, Result{}, &Error{Kind: Never, Why: "invalid email address", Hard: true}, 0},
-		"what a server says is one line": {map[string]string{"DOT": "250-2.0.0 one\r\n250 2.0.0 two\r\n"}, letter, Result{QueueID: "2.0.0 one 2.0.0 two"}, nil, 1},
+		"what a server says is one line": {map[string]string{"DOT": "250-2.0.0 one\r\n250 2.0.0 two\r\n"}, testMail, Result{QueueID: "2.0.0 one 2.0.0 two"}, nil, 1},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if tc.answers == nil {
@@ -305,7 +305,7 @@ func TestClaimLostDuringSend(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := newServer(t, map[string]string{})
 			w := (&Route{Config: s.config()}).Connection()
-			if _, err := w.Send(t.Context(), letter, tc.ask); !errors.Is(err, lost) {
+			if _, err := w.Send(t.Context(), testMail, tc.ask); !errors.Is(err, lost) {
 				t.Fatalf("got %v, want the answer of who was asked", err)
 			}
 			if err := w.Close(); err != nil {
@@ -331,7 +331,7 @@ func TestOneConnectionForManyMails(t *testing.T) {
 	s := newServer(t, map[string]string{})
 	w := (&Route{Config: s.config()}).Connection()
 	for range mailsPerConnection + 1 {
-		if _, err := w.Send(t.Context(), letter, Hooks{}); err != nil {
+		if _, err := w.Send(t.Context(), testMail, Hooks{}); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -349,12 +349,12 @@ func TestConnectionThatEndedMeanwhile(t *testing.T) {
 	w := (&Route{Config: s.config()}).Connection()
 	defer func() { _ = w.Close() }()
 
-	if _, err := w.Send(t.Context(), letter, Hooks{}); err != nil {
+	if _, err := w.Send(t.Context(), testMail, Hooks{}); err != nil {
 		t.Fatal(err)
 	}
 
 	s.set("NOOP", "")
-	if _, err := w.Send(t.Context(), letter, Hooks{}); err != nil {
+	if _, err := w.Send(t.Context(), testMail, Hooks{}); err != nil {
 		t.Fatalf("the second mail: %v; a connection that the server ended is no fault of the mail", err)
 	}
 }
@@ -365,7 +365,7 @@ func TestCancelAbortsTransaction(t *testing.T) {
 	w := (&Route{Config: s.config()}).Connection()
 	ctx, cancel := context.WithCancel(t.Context())
 	time.AfterFunc(50*time.Millisecond, cancel) // at any step: the last one never ends
-	if _, err := w.Send(ctx, letter, Hooks{}); err == nil {
+	if _, err := w.Send(ctx, testMail, Hooks{}); err == nil {
 		t.Fatal("sent by nobody")
 	}
 
@@ -382,7 +382,7 @@ func TestSignIn(t *testing.T) {
 	send := func() error {
 		w := (&Route{Config: c}).Connection()
 		defer func() { _ = w.Close() }()
-		_, err := w.Send(t.Context(), letter, Hooks{})
+		_, err := w.Send(t.Context(), testMail, Hooks{})
 		return err
 	}
 
@@ -412,11 +412,11 @@ func TestSignIn(t *testing.T) {
 	}
 }
 
-func TestNothingGoesInTheClear(t *testing.T) {
+func TestNothingIsSentWithoutTLS(t *testing.T) {
 	s := newServer(t, map[string]string{})
 	c := s.config()
 	c.TLS = maildial.StartTLS
-	_, err := (&Route{Config: c}).Connection().Send(t.Context(), letter, Hooks{})
+	_, err := (&Route{Config: c}).Connection().Send(t.Context(), testMail, Hooks{})
 	var e *Error
 	if !errors.As(err, &e) || e.Kind != Account || !e.Lasting || len(s.mails) != 0 {
 		t.Errorf("a server without STARTTLS: got %v, %d mails; want a lasting fault and none", err, len(s.mails))
@@ -424,7 +424,7 @@ func TestNothingGoesInTheClear(t *testing.T) {
 }
 
 func TestServerDown(t *testing.T) {
-	_, err := (&Route{Config: Config{Server: maildial.Server{Address: testenv.FreeAddr(t), TLS: maildial.NoTLS}}}).Connection().Send(t.Context(), letter, Hooks{})
+	_, err := (&Route{Config: Config{Server: maildial.Server{Address: testenv.FreeAddr(t), TLS: maildial.NoTLS}}}).Connection().Send(t.Context(), testMail, Hooks{})
 	var e *Error
 	if !errors.As(err, &e) || e.Kind != Account || e.Lasting {
 		t.Errorf("got %v, want a fault of the account that passes", err)
@@ -433,7 +433,7 @@ func TestServerDown(t *testing.T) {
 
 func TestCapture(t *testing.T) {
 	asked := ""
-	r, err := Capture{}.Send(t.Context(), letter, Hooks{
+	r, err := Capture{}.Send(t.Context(), testMail, Hooks{
 		BeforeData: func(context.Context) error { asked += "data "; return nil },
 		BeforeDot:  func(context.Context) error { asked += "dot"; return nil },
 	})
@@ -443,7 +443,7 @@ func TestCapture(t *testing.T) {
 
 	lost := errors.New("another leads")
 	asked = ""
-	_, err = Capture{}.Send(t.Context(), letter, Hooks{
+	_, err = Capture{}.Send(t.Context(), testMail, Hooks{
 		BeforeData: func(context.Context) error { return lost },
 		BeforeDot:  func(context.Context) error { asked += "dot"; return nil },
 	})
@@ -463,7 +463,7 @@ func TestLongSignIn(t *testing.T) {
 	}
 
 	w := (&Route{Config: c}).Connection()
-	_, err := w.Send(t.Context(), letter, Hooks{})
+	_, err := w.Send(t.Context(), testMail, Hooks{})
 	_ = w.Close()
 	if err != nil || !slices.Contains(s.heard, "AUTH PLAIN") {
 		t.Errorf("%v, after %.30q", err, s.heard)

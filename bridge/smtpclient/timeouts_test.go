@@ -36,7 +36,7 @@ func TestTimeouts(t *testing.T) {
 					Dial:    s.pipe,
 				}, Hello: "desk.test"}}).Connection()
 
-				_, err := w.Send(t.Context(), letter, Hooks{})
+				_, err := w.Send(t.Context(), testMail, Hooks{})
 				var e *Error
 				if sent := err == nil; sent != tc.sent || (errors.As(err, &e) && e.Kind != tc.kind) {
 					t.Errorf("got %v, want sent: %v, kind %d", err, tc.sent, tc.kind)

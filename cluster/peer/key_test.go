@@ -36,7 +36,7 @@ func TestFetchKeyTriesAllPeers(t *testing.T) {
 	}
 }
 
-// TestTrustAuthorities: nodes with certificates of two authorities know each other until the
+// TestTrustAuthorities: nodes with certificates of two CAs know each other until the
 // new one alone counts. Then whoever has the old one's key is out, with the connections that they
 // have.
 func TestTrustAuthorities(t *testing.T) {
@@ -67,6 +67,6 @@ func TestTrustAuthorities(t *testing.T) {
 		t.Fatal(err)
 	}
 	if _, err := n.ask("n1", "n0", line(2, "still here")); err == nil {
-		t.Error("a node with a certificate of the old authority is served")
+		t.Error("a node with a certificate from the old CA was served")
 	}
 }

@@ -133,7 +133,7 @@ func TestForwardManyAtOnce(t *testing.T) {
 		wg.Go(func() {
 			reply, err := n.ask("n1", "n0", line(i, fmt.Sprint("line ", i)))
 			if err != nil || reply.Outcome != wire.Done || reply.Reply.MessageNumber != i || reply.Reply.Value != fmt.Sprint("n1: line ", i) {
-				t.Errorf("got %+v, %v, want the reply for line %d", reply, err, i)
+				t.Errorf("got %+v, %v, want the result for message %d", reply, err, i)
 			}
 		})
 	}
@@ -383,7 +383,7 @@ func TestUntrustedClientsAreRejected(t *testing.T) {
 	}
 }
 
-// A server certificate is of the same authority, but no node's.
+// A server certificate is of the same CA, but no node's.
 func TestServerCertificateIsNotANodeCertificate(t *testing.T) {
 	n := start(t, handshakeTimeout)
 	pair, err := n.ca.Server([]string{"n1", "127.0.0.1", "*.localhost"}, time.Now())

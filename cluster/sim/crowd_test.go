@@ -104,7 +104,7 @@ func (c *workload) opening(patron string) desk.Request {
 	}
 }
 
-// write opens a chat and posts line after line.
+// write opens a chat and posts message after message.
 func (c *workload) write(ctx context.Context, r *rand.Rand, patron string) {
 	result, err := c.doWithRetry(r, c.opening(patron))
 	if err != nil {
@@ -257,7 +257,7 @@ func (c *workload) follow(ctx context.Context, r *rand.Rand) {
 	}
 }
 
-// count returns how many lines have been acknowledged.
+// count returns how many messages have been acknowledged.
 func (c *workload) count() int {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -269,7 +269,7 @@ func (c *workload) checkCoverage() error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if len(c.acked) < 50 || len(c.claims) < 20 {
-		return fmt.Errorf("only %d lines acknowledged, %d claims and releases", len(c.acked), len(c.claims))
+		return fmt.Errorf("only %d messages acknowledged, %d claims and releases", len(c.acked), len(c.claims))
 	}
 	return nil
 }

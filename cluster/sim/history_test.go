@@ -11,7 +11,7 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// twisted is a source whose lines or events are not as the desk left them.
+// twisted is a source whose messages or events are not as the desk left them.
 type twisted struct {
 	desk.ReadTx
 	scan func(t desk.Table, key string, data []byte) bool // false = the record is gone

@@ -160,7 +160,7 @@ func (w *world) injectFault(r *rand.Rand) {
 func (c *workload) waitBusyLeader() (leader int) {
 	c.w.until("there is something to lose", func() error {
 		if n := c.count(); n < 100 {
-			return fmt.Errorf("only %d lines", n)
+			return fmt.Errorf("only %d messages", n)
 		}
 		return nil
 	})
@@ -174,10 +174,10 @@ func (c *workload) waitBusyLeader() (leader int) {
 	return leader
 }
 
-// waitProgress waits until further lines are acknowledged.
+// waitProgress waits until further messages are acknowledged.
 func (c *workload) waitProgress() {
 	before := c.count()
-	c.w.until("lines are acknowledged", func() error {
+	c.w.until("messages are acknowledged", func() error {
 		if c.count() < before+10 {
 			return fmt.Errorf("only %d", c.count()-before)
 		}

@@ -11,7 +11,7 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// BenchmarkApply is patrons' lines, in transactions of some size.
+// BenchmarkApply measures applying patron messages, in transactions of several sizes.
 func BenchmarkApply(b *testing.B) {
 	for _, batch := range []int{1, 50} {
 		b.Run(fmt.Sprintf("batch=%d", batch), func(b *testing.B) {

@@ -19,7 +19,7 @@ func TestReauthFor(t *testing.T) {
 	} {
 		for _, twoFactor := range []bool{false, true} {
 			if got := ReauthFor(c.change, c.shown, twoFactor); got != (ReauthRequirement{c.signIn, c.code && twoFactor}) {
-				t.Errorf("change %d after %q, second step %v: %+v", c.change, c.shown, twoFactor, got)
+				t.Errorf("change %d after %q, two-factor %v: %+v", c.change, c.shown, twoFactor, got)
 			}
 		}
 	}

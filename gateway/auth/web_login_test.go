@@ -155,7 +155,7 @@ func TestFloodOfMadeUpNames(t *testing.T) {
 		}
 
 		if put != attemptBurst {
-			t.Errorf("%d of %d were put off", put, 2*attemptBurst)
+			t.Errorf("%d of %d attempts were throttled", put, 2*attemptBurst)
 		}
 		if _, _, err := s.WebLogin(t.Context(), store, WebAttempt{Username: "ana", Password: right, From: netip.MustParseAddr("198.51.100.1")}); err != nil {
 			t.Errorf("from another network: %v", err)

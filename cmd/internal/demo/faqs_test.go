@@ -25,7 +25,7 @@ func TestDemoFAQsAreValid(t *testing.T) {
 			t.Errorf("saving FAQ %s: %v", q.Slug, err)
 		}
 		if len(q.Topics) == 0 || len(q.Also) == 0 {
-			t.Errorf("%s has no topics, or no other wording", q.Slug)
+			t.Errorf("%s has no topics, or no alternative phrasing", q.Slug)
 		}
 	}
 }

@@ -37,7 +37,7 @@ func TestSummerPeriodStaysAhead(t *testing.T) {
 	}
 }
 
-func TestEditedSummerPeriodIsNotPostponed(t *testing.T) {
+func TestEditedSummerPeriodIsNotMoved(t *testing.T) {
 	for name, edit := range map[string]func(*desk.Period){
 		"name":  func(p *desk.Period) { p.Name = "Refurbishment" },
 		"dates": func(p *desk.Period) { p.First-- },

@@ -20,7 +20,7 @@ import (
 	"refdesk/gateway/ops/directory"
 )
 
-// TestCommandLineDoesAsThePages: it tidies what the pages tidy, and refuses what they refuse, with
+// The CLI normalises what the pages normalise, and refuses what they refuse, with
 // the same sentence.
 func TestCLIMatchesStaffPages(t *testing.T) {
 	withLatestLevel(t, config.Default(), func(ctx context.Context, _ *Node, cfg config.Config) {

@@ -33,7 +33,7 @@ func TestChatsPageHoldsRemarkToColleague(t *testing.T) {
 			}
 		})
 		if sent != wantSent {
-			t.Fatalf("after %q: got %d lines, want %d", text, sent, wantSent)
+			t.Fatalf("after %q: got %d messages, want %d", text, sent, wantSent)
 		}
 	}
 

@@ -21,7 +21,7 @@ import (
 	"refdesk/cmd/internal/node/keyring"
 )
 
-// The alarm about a disk says the same as the status.
+// The alert about a disk says the same as the status.
 func TestDiskAlert(t *testing.T) {
 	testenv.SkipIfShort(t)
 	t.Parallel()
@@ -58,10 +58,10 @@ func TestDiskAlert(t *testing.T) {
 				t.Fatal(err)
 			}
 			if !slices.ContainsFunc(s.Problems, func(p string) bool { return strings.Contains(text, p) }) {
-				t.Errorf("the alarm says %q, the status %q", text, s.Problems)
+				t.Errorf("the alert says %q, the status %q", text, s.Problems)
 			}
 		case <-ctx.Done():
-			t.Fatalf("there is no alarm; the log says\n%s", log.String())
+			t.Fatalf("there is no alert; the log says\n%s", log.String())
 		}
 	})
 }

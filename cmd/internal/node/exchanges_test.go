@@ -112,7 +112,7 @@ func anaAnswers(text string) step {
 }
 
 // anaReads checks what the row's route shows before Ana sends: her latest notification, the reply box,
-// or the bot's response to a first line.
+// or the bot's response to a first message.
 func anaReads(want ...string) step {
 	return inOrder(
 		only(byEmail, func(d *exchangeDesk) { d.assertPhrases("the notification", d.lastEmailTo(ana, 0).Text, want...) }),

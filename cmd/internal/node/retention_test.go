@@ -261,7 +261,7 @@ func (d *agingDesk) assertQuestionsCite(references ...string) {
 	}
 }
 
-// statistics lists the figures of every chat and of every closed ticket.
+// statistics lists the statistics of every chat and of every closed ticket.
 func (d *agingDesk) statistics() string {
 	d.t.Helper()
 	var all strings.Builder

@@ -69,7 +69,7 @@ func TestUnseenAnswerExpiresQuietlyWithoutMailAccount(t *testing.T) {
 
 	workload, err := desk.Get(t.Context(), d.node.ReplicatedStore(), d.node.ReplicatedStore().Actor(), desk.Reader.Workload)
 	if err != nil || workload.TicketMails != 0 {
-		t.Errorf("got %+v, %v, want no email that raises the alarm for a missing account", workload, err)
+		t.Errorf("got %+v, %v, want no email that raises the alert for a missing account", workload, err)
 	}
 
 	d.advance(73 * time.Hour)

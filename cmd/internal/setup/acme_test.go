@@ -162,7 +162,7 @@ func startCA(t *testing.T, http, https string, accounts map[string]string) (dire
 			t.Log(log.String())
 		}
 	})
-	until(t, "the authority answers", func() error {
+	until(t, "the CA answers", func() error {
 		c, err := net.Dial("tcp", addr)
 		if err == nil {
 			err = c.Close()
@@ -295,7 +295,7 @@ func TestACMECertificate(t *testing.T) {
 	})
 }
 
-// A university's authority wants to know the library's account, and checks names at the port of HTTP.
+// A university's CA wants to know the library's account, and checks names at the port of HTTP.
 func TestACMEExternalAccountBinding(t *testing.T) {
 	http := testenv.FreeAddr(t)
 	xmpps := testenv.FreeAddr(t)

@@ -144,7 +144,7 @@ func TestImportResumesAfterFailover(t *testing.T) {
 		}
 
 		if lines != 40+10*(12+24+36) {
-			t.Errorf("%d lines", lines)
+			t.Errorf("%d messages", lines)
 		}
 		return nil
 	})

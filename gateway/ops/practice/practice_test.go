@@ -14,7 +14,7 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// TestPatronAnswers practises a whole chat: each answer brings the next line, once, although two
+// TestPatronAnswers practises a whole chat: each answer brings the next message, once, although two
 // nodes play the patron.
 func TestPatronAnswers(t *testing.T) {
 	s := desktest.NewCurrentStore()
@@ -48,7 +48,7 @@ func TestPatronAnswers(t *testing.T) {
 		if i == len(script) {
 			break // the patron has said everything
 		}
-		from = waitForPatronLine(t, s, n, from, script[i])
+		from = waitForPatronMessage(t, s, n, from, script[i])
 	}
 
 	do(&desk.CloseChat{Chat: n, Tags: []string{"renewals"}})
@@ -62,7 +62,7 @@ func TestPatronAnswers(t *testing.T) {
 	err := s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
 		all, err := r.ChatMessages(n, 0, 0)
 		if len(all) != 2*len(script) {
-			t.Errorf("%d lines: %+v", len(all), all)
+			t.Errorf("%d messages: %+v", len(all), all)
 		}
 		return err
 	})
@@ -71,8 +71,8 @@ func TestPatronAnswers(t *testing.T) {
 	}
 }
 
-// waitForPatronLine follows a chat from a cursor until the patron posts a message.
-func waitForPatronLine(t *testing.T, s *desktest.Store, chat uint64, from desk.Cursor, text string) desk.Cursor {
+// waitForPatronMessage subscribes to a chat from a cursor until the patron posts a message.
+func waitForPatronMessage(t *testing.T, s *desktest.Store, chat uint64, from desk.Cursor, text string) desk.Cursor {
 	t.Helper()
 	for b, err := range s.Subscribe(t.Context(), desk.NodeActor("n0"), desk.TopicChat(chat), from) {
 		if err != nil {

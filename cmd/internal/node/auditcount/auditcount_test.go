@@ -23,7 +23,7 @@ func (s *recordingStore) Do(_ context.Context, r desk.Request) (desk.Result, err
 	return desk.Result{}, nil
 }
 
-// TestGuessesCostOneCommand: names that are nobody's never reach the log, and all others go in one
+// Unknown usernames never reach the log, and all others go in one
 // command.
 func TestFailedSignInsAreBatched(t *testing.T) {
 	s := &recordingStore{Store: desktest.NewCurrentStore()}

@@ -49,7 +49,7 @@ func newTestACME(t *testing.T, s *desktest.Store, node string) *acmeManager {
 	return o
 }
 
-// The authority may ask any node: what one was told another one answers. Nothing of it is readable
+// The CA may ask any node: what one was told another one answers. Nothing of it is readable
 // in the records.
 func TestAnyNodeAnswersChallenge(t *testing.T) {
 	s := desktest.NewCurrentStore()
@@ -145,7 +145,7 @@ func TestOrderIsDue(t *testing.T) {
 	}
 }
 
-// Nobody outside is asked unless the program itself names an authority: a test never does.
+// Nobody outside is asked unless the program itself names a CA: a test never does.
 func TestNoDefaultDirectory(t *testing.T) {
 	o := &acmeManager{}
 	if err := o.configure(config.ACME{Email: "it@library.example"}); err == nil || o.client() != nil {
@@ -176,7 +176,7 @@ func TestExplainFailedOrder(t *testing.T) {
 	}
 }
 
-// The authority is asked when to renew, no more often than it wishes, and a window that moves into
+// The CA is asked when to renew, no more often than it wishes, and a window that moves into
 // the past means at once.
 func TestARIRenewalWindow(t *testing.T) {
 	now := time.Now()

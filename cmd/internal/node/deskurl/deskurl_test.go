@@ -79,7 +79,7 @@ func TestDiscoverNodesAtSharedURL(t *testing.T) {
 
 func errorOf(_ []string, err error) error { return err }
 
-// TestPatronsCanMove: n1 is of use if its own address or the desk's leads to it.
+// Patrons can fail over to n1 if its own address or the desk's leads to it.
 func TestProbeFailover(t *testing.T) {
 	front := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		node, _, _ := strings.Cut(r.Host, ".") // to.n0.lan leads to a stranger, n0.lan to n0

@@ -15,7 +15,7 @@ import (
 	"refdesk/cmd/internal/config"
 )
 
-// TestTheNewKeyTakesItsPlace: a start before this node's turn keeps the old key, and the start
+// A start before this node's turn keeps the old key, and the start
 // after it works with the new one and knows the old ones, however often it is interrupted.
 func TestActivatePending(t *testing.T) {
 	dir := t.TempDir()
@@ -72,7 +72,7 @@ func TestActivatePending(t *testing.T) {
 	}
 }
 
-// TestAnswersToOldMailsAreKnown: the address that a mail was to be answered at holds after any
+// An email's reply address stays valid after any
 // number of new keys.
 func TestReplyAddressesSurviveRotation(t *testing.T) {
 	key := func(b byte) []byte { return bytes.Repeat([]byte{b}, KeySize) }

@@ -24,12 +24,12 @@ func lateNoteLog(t *testing.T) []Entry {
 
 	note := s.must(desk.StaffActor("root", ""), &desk.PostChatMessage{Chat: chat, Kind: desk.NoteMessage, Text: s.text()})
 	if note.MessageNumber != 1 {
-		t.Fatalf("got line %d for the late note, want 1", note.MessageNumber)
+		t.Fatalf("got message %d for the late note, want 1", note.MessageNumber)
 	}
 	return s.log
 }
 
-func TestLinesHaveNoGapsAndOneOwner(t *testing.T) {
+func TestChatMessagesHaveNoGapsAndOneOwner(t *testing.T) {
 	seen := map[desk.EventKind]int{}
 	for seed, log := range append(slices.Clone(propertyLogs()), lateNoteLog(t)) {
 		state := desktest.NewMemory()
@@ -51,10 +51,10 @@ func TestLinesHaveNoGapsAndOneOwner(t *testing.T) {
 				switch e.Kind {
 				case desk.ChatMessagePosted:
 					if previous := lines[e.Chat]; previous != 0 && e.MessageNumber != previous+1 {
-						t.Fatalf("seed %d: line %d follows %d in %s", seed, e.MessageNumber, previous, entry)
+						t.Fatalf("seed %d: message %d follows %d in %s", seed, e.MessageNumber, previous, entry)
 					}
 					lines[e.Chat] = e.MessageNumber
-				case desk.ConversationGone, desk.ConversationImported: // imported lines have no events
+				case desk.ConversationGone, desk.ConversationImported: // imported messages have no events
 					delete(lines, e.Chat)
 				case desk.ChatClaimed:
 					if owner := owners[e.Chat]; owner != "" && owner != e.To {
@@ -68,7 +68,7 @@ func TestLinesHaveNoGapsAndOneOwner(t *testing.T) {
 				}
 			}
 
-			// Text retention restarts a chat's numbering. A purged chat has no lines left to remove, so no
+			// Text retention restarts a chat's numbering. A purged chat has no messages left to remove, so no
 			// event announces that.
 			if _, expires := entry.Envelope.Command.(*desk.Expire); expires {
 				maps.DeleteFunc(lines, func(number, _ uint64) bool {

@@ -108,7 +108,7 @@ func TestAdministration(t *testing.T) {
 
 	says("webhook test phone", "webhook", "add", "http://127.0.0.1:9/desk", "--kind", "Ntfy", "--id", "Phone")
 	if list := says("phone", "webhook", "list"); strings.Contains(list, "chat.waiting") {
-		t.Errorf("a channel gets more than alarms: %q", list)
+		t.Errorf("a channel gets more than alerts: %q", list)
 	}
 	says("The webhook phone was removed", "webhook", "remove", "PHONE")
 

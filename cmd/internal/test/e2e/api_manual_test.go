@@ -138,7 +138,7 @@ func TestAPIManualForm(t *testing.T) {
 	}
 }
 
-// statsAddress has the admin make an address for the figures, and returns its path.
+// statsAddress has the admin make an address for the statistics, and returns its path.
 func statsAddress(t *testing.T, r *runningDemo) string {
 	t.Helper()
 	var saved struct{ Admin operator }

@@ -48,10 +48,10 @@ func TestBrowserHelpers(t *testing.T) {
 	b.openWidget()
 	b.ask(manyScripts)
 	b.say("again " + manyScripts)
-	b.waitLine("echo again " + manyScripts)
+	b.waitStaffMessage("echo again " + manyScripts)
 	want := []string{"patron: " + manyScripts, "patron: again " + manyScripts, "staff: echo again " + manyScripts}
 	if d := cmp.Diff(want, b.lines()); d != "" {
-		t.Errorf("lines (-want +got):\n%s", d)
+		t.Errorf("messages (-want +got):\n%s", d)
 	}
 	b.reload()
 	b.openWidget()

@@ -115,7 +115,7 @@ func (b *browser) ask(question string) {
 	b.waitPhase("waiting")
 }
 
-// say types a line, sends it with Enter, and waits for its tick.
+// say types a message, sends it with Enter, and waits for its tick.
 func (b *browser) say(text string) {
 	b.t.Helper()
 	b.typeInto("text", text)
@@ -129,7 +129,7 @@ func (b *browser) waitPhase(name string) {
 	b.wait("phase "+name, `$("app").dataset.phase === `+quote(name))
 }
 
-// lines returns the lines on the page, each as "staff: text".
+// lines returns the messages on the page, each as "staff: text".
 func (b *browser) lines() []string {
 	b.t.Helper()
 	got, err := b.readLines()
@@ -143,8 +143,8 @@ func (b *browser) readLines() ([]string, error) {
 	return eval[[]string](b, `[...$("lines").children].filter((l) => l.querySelector(".text")).map((l) => (l.classList.contains("patron") ? "patron: " : "staff: ") + l.querySelector(".text").textContent)`)
 }
 
-// waitLine waits for a line of the staff with exactly this text.
-func (b *browser) waitLine(text string) {
+// waitStaffMessage waits for a message of the staff with exactly this text.
+func (b *browser) waitStaffMessage(text string) {
 	b.t.Helper()
 	err := poll(func() error {
 		got, err := b.readLines()
@@ -154,7 +154,7 @@ func (b *browser) waitLine(text string) {
 		return err
 	})
 	if err != nil {
-		b.t.Fatalf("browser: no line %q: %v", text, err)
+		b.t.Fatalf("browser: no message %q: %v", text, err)
 	}
 }
 

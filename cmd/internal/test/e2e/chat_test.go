@@ -49,8 +49,8 @@ func TestChatOnOneNode(t *testing.T)    { wholeChat(t, 1) }
 func TestChatOnThreeNodes(t *testing.T) { wholeChat(t, 3) }
 
 // wholeChat runs a chat from beginning to end: a patron in Chromium asks; staff on Profanity, slixmpp, mcabber and go-sendxmpp are rung;
-// two of them want the chat and one gets it; lines go both ways byte for byte; it is tagged and closed. With three nodes the patron, and
-// each of the clients' users, are on different ones.
+// two of them want the chat and one gets it; messages go both ways byte for byte; it is tagged and
+// closed. With three nodes the patron, and each of the clients' users, are on different ones.
 func wholeChat(t *testing.T, nodes int) {
 	testenv.Integration(t)
 	t.Parallel()
@@ -82,11 +82,11 @@ func wholeChat(t *testing.T, nodes int) {
 	page.say("It is due today. " + manyScripts)
 	winner.waitMessage(chat, "It is due today. "+manyScripts)
 	winner.Say(chat, "I renewed it. "+manyScripts)
-	page.waitLine("I renewed it. " + manyScripts)
+	page.waitStaffMessage("I renewed it. " + manyScripts)
 
 	page.reload()
 	page.waitPhase("talking")
-	page.waitLine("I renewed it. " + manyScripts)
+	page.waitStaffMessage("I renewed it. " + manyScripts)
 
 	loser.Say(chat, "not mine")
 	loser.waitMessage(chat, "Not sent")
@@ -99,17 +99,17 @@ func wholeChat(t *testing.T, nodes int) {
 	winner.Say(bot, "find due today tag:renewals")
 	winner.waitMessage(bot, "It is due today.")
 
-	staffLines := 0
+	staffMessages := 0
 	for _, l := range page.lines() {
 		if strings.Contains(l, "!") && strings.HasPrefix(l, "staff: ") || strings.Contains(l, "not mine") {
 			t.Errorf("the patron reads %q", l)
 		}
 		if strings.HasPrefix(l, "staff: ") {
-			staffLines++
+			staffMessages++
 		}
 	}
-	if staffLines != 1 {
-		t.Errorf("the patron of %s has %d lines of staff: %q", name, staffLines, page.lines())
+	if staffMessages != 1 {
+		t.Errorf("the patron of %s has %d messages of staff: %q", name, staffMessages, page.lines())
 	}
 }
 

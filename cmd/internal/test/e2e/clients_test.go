@@ -205,7 +205,7 @@ func (s *shift) open() {
 		s.t.Fatal(err)
 	}
 	s.chat = "c" + s.patron.chat + "@" + s.ChatDomain
-	if s.client.server != nil { // whom the desk connects with that server has fixed lines
+	if s.client.server != nil { // whom the desk connects with that server has chat slots
 		s.chat = "line1@" + s.ChatDomain
 	}
 }
@@ -323,7 +323,7 @@ func (s *shift) comeBack() string {
 	return yes
 }
 
-// typeLost sends a line with the client that the desk doesn't get, and returns it.
+// typeLost sends a message with the client that the desk doesn't get, and returns it.
 func (s *shift) typeLost() string {
 	s.t.Helper()
 	typed := "I look it up" + strings.Repeat(", and up", 50) // long enough to tell from what clients write by themselves

@@ -75,7 +75,7 @@ func TestBrowserFieldsAndRecordedQuestions(t *testing.T) {
 	patron.ask("Where is the map room?")
 	staff.press("Claim")
 	staff.sayOnBoard("On the second floor.")
-	patron.waitLine("On the second floor.")
+	patron.waitStaffMessage("On the second floor.")
 	staff.click(`document.querySelector("[data-command=fields]:not([hidden])")`)
 	staff.setValue("#dock-form select", "5")
 	staff.click(`document.querySelector("#dock-form .main")`)

@@ -18,8 +18,8 @@ import (
 	"time"
 )
 
-// hangsMost limits the time from a disk's hanging to the next acknowledged line: the node gives up after five seconds, and the others
-// elect.
+// hangsMost limits the time from a disk's hanging to the next acknowledged message: the node gives
+// up after five seconds, and the others elect.
 const hangsMost = 9 * time.Second
 
 // diskFaults returns the faults of disks.

@@ -13,7 +13,8 @@ import (
 	"refdesk/cluster/lib/testenv"
 )
 
-// failoverMost limits the time from a fault of the leader to the next acknowledged line, on a machine that does nothing else.
+// failoverMost limits the time from a fault of the leader to the next acknowledged message, on a
+// machine that does nothing else.
 const failoverMost = 3 * time.Second
 
 // faults returns the rows of the matrix, in the order in which they run.

@@ -29,8 +29,8 @@ type fault struct {
 	hosts    bool     // every node in a network namespace of its own
 	disk     string   // directory below a node's data directory that is a file system of its own; "." = all of it
 	program  func(*variants, testing.TB) string
-	patient  time.Duration           // with one line, where figures count; 0 = half a minute
-	most     time.Duration           // from the fault to the next acknowledged line, where figures count; 0 = not bounded
+	patient  time.Duration           // with one message, where timings are checked; 0 = half a minute
+	most     time.Duration           // from the fault to the next acknowledged message, where timings are checked; 0 = not bounded
 	flags    []string                // of the demo
 	grows    bool                    // its one node listens for others
 	lacking  func(testing.TB) string // what the product has to have first; "" = nothing
@@ -69,7 +69,7 @@ type result struct {
 type selection struct {
 	rounds int
 	time   time.Duration
-	stats  bool // the machine does nothing else, and a line that is late has failed
+	stats  bool // the machine does nothing else, and a message that is late has failed
 }
 
 func selected(f fault, words string) (selection, bool) {
@@ -95,7 +95,7 @@ func selected(f fault, words string) (selection, bool) {
 func TestFaults(t *testing.T) {
 	testenv.SkipIfShort(t)
 	words := os.Getenv("REFDESK_FAULTS")
-	together := func(t *testing.T) { // where figures count, one after the other
+	together := func(t *testing.T) { // where timings are checked, one after the other
 		if words == "" {
 			t.Parallel()
 		}
@@ -189,10 +189,10 @@ func (f fault) run(t *testing.T, built *variants, s selection) result {
 		}
 	}
 	if s.stats && f.most > 0 && r.gap > f.most {
-		t.Errorf("the next line was acknowledged %s after the fault, want %s at most", r.gap, f.most)
+		t.Errorf("the next message was acknowledged %s after the fault, want %s at most", r.gap, f.most)
 	}
 	if r.acked < trafficPatrons {
-		t.Errorf("only %d lines were acknowledged: nothing was tried", r.acked)
+		t.Errorf("only %d messages were acknowledged: nothing was tried", r.acked)
 	}
 	return r
 }

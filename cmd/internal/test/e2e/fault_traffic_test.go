@@ -31,11 +31,11 @@ type traffic struct {
 	wg      sync.WaitGroup
 
 	mu    sync.Mutex
-	acks  []span // of patrons' lines
+	acks  []span // of patrons' messages
 	stuck []string
 }
 
-// span is the time from the first try of a line to its acknowledgement.
+// span is the time from the first try of a message to its acknowledgement.
 type span struct{ began, got time.Time }
 
 // How many take part.
@@ -45,7 +45,8 @@ const (
 	trafficPages   = 4 // that follow the last chats
 )
 
-// startTraffic opens the chats and lets everybody begin. patient is how long somebody waits for one line before it is stuck.
+// startTraffic opens the chats and lets everybody begin. patient is how long somebody waits for one
+// message before it is stuck.
 func startTraffic(g *rig, patient time.Duration) *traffic {
 	g.t.Helper()
 	ctx, cancel := context.WithCancel(context.Background())
@@ -132,20 +133,20 @@ func (c *traffic) write(ctx context.Context, p *patron, who int) {
 	}
 }
 
-// count returns how many lines have been acknowledged.
+// count returns how many messages have been acknowledged.
 func (c *traffic) count() int {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return len(c.acks)
 }
 
-// waitForAcks waits until n more lines have been acknowledged.
+// waitForAcks waits until n more messages have been acknowledged.
 func (c *traffic) waitForAcks(n int) {
 	c.g.t.Helper()
 	target := c.count() + n
 	if err := poll(func() error {
 		if got := c.count(); got < target {
-			return fmt.Errorf("%d of %d lines are missing", target-got, n)
+			return fmt.Errorf("%d of %d messages are missing", target-got, n)
 		}
 		return nil
 	}); err != nil {
@@ -175,8 +176,8 @@ func (c *traffic) timeToAck(moment time.Time) time.Duration {
 	return took
 }
 
-// gap returns how long after the moment the first line came through that was begun after it; slowest is the longest that any line took
-// since.
+// gap returns how long after the moment the first message came through that was begun after it;
+// slowest is the longest that any message took since.
 func (c *traffic) gap(moment time.Time) (gap, slowest time.Duration) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -191,7 +192,7 @@ func (c *traffic) gap(moment time.Time) (gap, slowest time.Duration) {
 	return gap, slowest
 }
 
-// standstill returns the longest time since the moment in which no line was acknowledged.
+// standstill returns the longest time since the moment in which no message was acknowledged.
 func (c *traffic) standstill(moment time.Time) (longest time.Duration) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -263,8 +264,8 @@ type outcome struct {
 	stuck               []string
 }
 
-// check ends the traffic and checks everything that was acknowledged: at each node, once more by repeating lines,
-// and in each node's records when it has been stopped.
+// check ends the traffic and checks everything that was acknowledged: at each node, once more by
+// repeating messages, and in each node's records when it has been stopped.
 func (c *traffic) check() outcome {
 	c.g.t.Helper()
 	c.stop()
@@ -351,7 +352,7 @@ func (v *outcome) sort(objections []string) {
 	}
 }
 
-// repeat sends some acknowledged lines again, with their ids. The answer must be that of before.
+// repeat sends some acknowledged messages again, with their ids. The answer must be that of before.
 func (c *traffic) repeat(p *patron) (wrong []string) {
 	for range min(3, len(p.acked)-1) {
 		a := p.acked[1+rand.IntN(len(p.acked)-1)]

@@ -300,7 +300,8 @@ func lastChild(pid int) int {
 	return pid
 }
 
-// waitsFor waits until status says something. It fails throughout, because no authority signs a certificate here.
+// waitsFor waits until status says something. It fails throughout, because no CA signs a
+// certificate here.
 func (m *composeMachine) waitsFor(pattern string) {
 	m.t.Helper()
 	var out []byte

@@ -33,18 +33,18 @@ func rounds() int {
 const (
 	chats      = 50
 	lineEvery  = 100 * time.Millisecond // of each patron
-	underLoad  = 10                     // chats on average that have a line acknowledged before a kill
-	afterwards = 10                     // lines acknowledged after a restart before the next kill
+	underLoad  = 10                     // chats on average that have a message acknowledged before a kill
+	afterwards = 10                     // messages acknowledged after a restart before the next kill
 )
 
-// load is many patrons who write line after line.
+// load is many patrons who write message after message.
 type load struct {
 	t       *testing.T
 	patrons []*patron
 	writers []*writer // of the first patrons' chats
 	stop    context.CancelFunc
 	wg      sync.WaitGroup
-	count   atomic.Int64 // acknowledged lines
+	count   atomic.Int64 // acknowledged messages
 	mu      sync.Mutex
 	recent  []ack // since the last look
 	errs    []error
@@ -102,7 +102,7 @@ func (l *load) write(ctx context.Context, p *patron, who int) {
 			return
 		case <-pause.C:
 		}
-		// A line that was begun is seen through: only then is it known whether it counts.
+		// A message that was begun is seen through: only then is it known whether it counts.
 		err = p.post(context.WithoutCancel(ctx), uniqueMessage(who, n))
 	}
 	if ctx.Err() == nil || !errors.Is(err, context.Canceled) {
@@ -148,11 +148,11 @@ func (l *load) answer(r *runningDemo) {
 	}
 }
 
-// waitForAcks waits until n more lines have been acknowledged.
+// waitForAcks waits until n more messages have been acknowledged.
 func (l *load) waitForAcks(r *runningDemo, n int) {
 	l.t.Helper()
 	target := l.count.Load() + int64(n)
-	r.until(fmt.Sprintf("%d more lines are acknowledged", n), func() error {
+	r.until(fmt.Sprintf("%d more messages are acknowledged", n), func() error {
 		if got := l.count.Load(); got < target {
 			return fmt.Errorf("%d are missing", target-got)
 		}
@@ -160,11 +160,12 @@ func (l *load) waitForAcks(r *runningDemo, n int) {
 	})
 }
 
-// firstAfter waits for an acknowledgement that came after the moment, of a line begun after it, and says how long it took.
+// firstAfter waits for an acknowledgement that came after the moment, of a message begun after it,
+// and says how long it took.
 func (l *load) firstAfter(r *runningDemo, moment time.Time) time.Duration {
 	l.t.Helper()
 	var took time.Duration
-	r.until("a line is acknowledged after the kill", func() error {
+	r.until("a message is acknowledged after the kill", func() error {
 		l.mu.Lock()
 		defer l.mu.Unlock()
 		for _, a := range l.recent {

@@ -17,12 +17,12 @@ import (
 
 // A message sent through the library's XMPP server can be lost silently when the leader dies. The next
 // leader tells the operator which message the patron last received.
-func TestLineLostWithTheLeader(t *testing.T) {
+func TestMessageLostWithLeader(t *testing.T) {
 	for name, server := range map[string]func(testing.TB) *xmpptest.Library{"Prosody": prosody, "ejabberd": ejabberd} {
 		t.Run(name, func(t *testing.T) {
 			onLibraryServer(t, server, func(s *linkedChat) {
 				s.writeToStoppedLeader("It is due on Friday.", func() {
-					s.ana.Ask(xmpptest.LibraryDomain, ping) // so the server has passed the line on
+					s.ana.Ask(xmpptest.LibraryDomain, ping) // so the server has passed the message on
 					s.kill(s.leader)
 				})
 				s.staffSends("As I said, it is due on Friday.")
@@ -50,7 +50,7 @@ func TestCleanShutdownTellsStaffWhatArrived(t *testing.T) {
 
 // When a paused leader resumes, it must not post a buffered message that the operator has since
 // resent.
-func TestLineLateWithAPausedLeader(t *testing.T) {
+func TestMessageDelayedByPausedLeader(t *testing.T) {
 	onLibraryServer(t, prosody, func(s *linkedChat) {
 		s.writeToStoppedLeader("It is due on Friday.", func() {})
 		s.staffSends("It is due on Friday.")
@@ -80,8 +80,9 @@ type linkedChat struct {
 	upset         bool   // the desk has left that term
 }
 
-// onLibraryServer runs a test on a linkedChat. Every election breaks the link, and may cost Ana a line that the test doesn't send again. So
-// an attempt that gets stuck after a busy machine has caused an election of its own shows nothing, and the test begins anew.
+// onLibraryServer runs a test on a linkedChat. Every election breaks the link, and may cost Ana a
+// message that the test doesn't send again. So an attempt that gets stuck after a busy machine has
+// caused an election of its own shows nothing, and the test begins anew.
 func onLibraryServer(t *testing.T, server func(testing.TB) *xmpptest.Library, test func(*linkedChat)) {
 	t.Helper()
 	for range 5 {
@@ -145,7 +146,8 @@ func (s *linkedChat) requireSameTerm() {
 	}
 }
 
-// writeToStoppedLeader stops the leader, has Ana write a line, and calls then. It returns once she has learnt that the line hasn't arrived.
+// writeToStoppedLeader stops the leader, has Ana write a message, and calls then. It returns once
+// she has learnt that the message hasn't arrived.
 func (s *linkedChat) writeToStoppedLeader(text string, then func()) {
 	s.t.Helper()
 	s.requireSameTerm()
@@ -155,14 +157,14 @@ func (s *linkedChat) writeToStoppedLeader(text string, then func()) {
 	then()
 	s.awaitLeader(s.leader)
 	s.reads(s.chat, `"Which book?". If you wrote anything after it`)
-	s.until("Ana is told whose line it is", func() error {
+	s.until("Ana is told whose message it is", func() error {
 		// If the leader hadn't yet recorded that she has the chat's introduction, she gets that again instead of a reminder.
 		if len(s.received(s.chat, "Line 1 is chat "+s.patron.chat)) == 0 && len(s.received(s.chat, "NEW CHAT ON LINE 1")) < 2 {
 			return fmt.Errorf("she has %q", s.ana.Received(s.chat))
 		}
 		return nil
 	})
-	s.ana.Ask(s.bot, ping) // her client has answered the desk's own ping before, so she knows whose line it is
+	s.ana.Ask(s.bot, ping) // her client has answered the desk's own ping before, so she knows whose message it is
 }
 
 // stopThreads sends SIGSTOP, and waits until it has taken effect. One thread gets the signal; until that one runs, the others work on.

@@ -326,7 +326,7 @@ func TestOperationsManual(t *testing.T) {
 	n3.assertOutput(`"quorum":true`, m.next("refdesk status --json"))
 	n3.assertOutput("is sound", m.next("refdesk check"))
 	m.skip("refdesk clock confirm", "TestDeskSurvivesWrongClock runs it")
-	m.nextOn(signInPage, "refdesk settings sign-in.campus-only on") // it needs a provider, so TestCampusSignIn runs it
+	m.nextOn(signInPage, "refdesk settings sign-in.campus-only on") // it needs a provider, so TestCampusSignInWithFakeProvider runs it
 	n3.assertOutput("http://", m.nextOn(signInPage, "refdesk staff invite admin"))
 	restored := m.restore(n0, join, func() {
 		n3.die()

@@ -105,16 +105,16 @@ func TestMonitoring(t *testing.T) {
 		t.Error("/metrics says that there is a majority")
 	}
 	r.until("the log says that the majority is lost", r.logged(0, "quorum lost"))
-	r.until("the alarm goes off", told("nodes: N"+lost))
+	r.until("the alert is raised", told("nodes: N"+lost))
 	r.restart(1)
 	r.until("the log says that it is back", r.logged(0, "quorum restored"))
-	r.until("the alarm is over", told("nodes: The desk has a majority again"))
+	r.until("the alert is cleared", told("nodes: The desk has a majority again"))
 	if err := r.logged(0, "quorum lost")(); err != nil {
 		t.Error(err)
 	}
 }
 
-// alertHook returns a place that alarms go to. Told objects until it got one whose kind and text begin so.
+// alertHook returns an alert target. Told objects until it got one whose kind and text begin so.
 func alertHook(t *testing.T) (url string, told func(want string) func() error) {
 	t.Helper()
 	var mu sync.Mutex

@@ -183,7 +183,7 @@ func TestMigration(t *testing.T) {
 	}
 }
 
-// chatMeanwhile has a patron write until something is done, and returns how long a line took at most.
+// chatMeanwhile has a patron write until something is done, and returns how long a message took at most.
 func chatMeanwhile(t *testing.T, r *runningDemo, p *patron, done func() bool) (slowest time.Duration) {
 	t.Helper()
 	r.until("the import is done", func() error {

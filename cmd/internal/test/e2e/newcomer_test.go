@@ -53,7 +53,7 @@ func TestNewcomer(t *testing.T) {
 	patron.ask("Where is the map room?")
 	staff.press("Claim")
 	staff.sayOnBoard("On the second floor.")
-	patron.waitLine("On the second floor.")
+	patron.waitStaffMessage("On the second floor.")
 }
 
 // press clicks the first button with these words that can be seen.

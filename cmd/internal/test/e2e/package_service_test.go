@@ -36,14 +36,14 @@ func TestPackageService(t *testing.T) {
 	s := boot(t, newDebian(t, "systemd-sysv"))
 	s.install(file)
 
-	const authority = " --set tls.acme.directory=https://127.0.0.1:1/directory" // where nobody is
-	if said := s.typedSlowly("refdesk init"+authority, `Willowmere Library\n`, `\003`); !strings.Contains(said, "nothing was done") {
+	const caFlag = " --set tls.acme.directory=https://127.0.0.1:1/directory" // where nobody is
+	if said := s.typedSlowly("refdesk init"+caFlag, `Willowmere Library\n`, `\003`); !strings.Contains(said, "nothing was done") {
 		t.Fatalf("interrupted, init says %s", said)
 	}
 	if left := s.runLine("", "ls -A /var/lib/refdesk"); left != "" {
 		t.Fatalf("interrupted, init has left %s", left)
 	}
-	said := s.typedSlowly("refdesk init --cluster 127.0.0.1:7400"+authority, `Willowmere Library\n`, `Rosa Quinn\n`, `\n`, `desk.willowmere.org\n`, `it@willowmere.org\n`)
+	said := s.typedSlowly("refdesk init --cluster 127.0.0.1:7400"+caFlag, `Willowmere Library\n`, `Rosa Quinn\n`, `\n`, `desk.willowmere.org\n`, `it@willowmere.org\n`)
 	link := firstLink.FindStringSubmatch(said)
 	if link == nil || !strings.Contains(said, "files.desk.willowmere.org.  CNAME  desk.willowmere.org.") {
 		t.Fatalf("init says %s", said)

@@ -22,15 +22,15 @@ type patron struct {
 	nodes   []string // base URLs
 	at      int      // the node he talks to
 	client  *http.Client
-	patient time.Duration // for one line, over all repeats
-	returns bool          // tries the first node again with each line
+	patient time.Duration // for one message, over all repeats
+	returns bool          // tries the first node again with each message
 	home    int           // index of that
 	opening map[string]string
 	chat    string
 	acked   []ack
 }
 
-// ack is a line that the desk has acknowledged.
+// ack is a message that the desk has acknowledged.
 type ack struct {
 	id, text string
 	seq      uint64
@@ -75,7 +75,7 @@ func (p *patron) openAs(ctx context.Context, department, question string, more m
 	return nil
 }
 
-// post sends a line and returns when it is acknowledged.
+// post sends a message and returns when it is acknowledged.
 func (p *patron) post(ctx context.Context, text string) error {
 	line := map[string]string{"id": newID(), "text": text}
 	began := time.Now()
@@ -83,7 +83,7 @@ func (p *patron) post(ctx context.Context, text string) error {
 		Seq uint64 `json:"seq"`
 	}
 	if err := p.insist(ctx, "/api/v1/chats/"+p.chat+"/messages", line, &got); err != nil {
-		return fmt.Errorf("post line: %w", err)
+		return fmt.Errorf("post message: %w", err)
 	}
 	p.acked = append(p.acked, ack{line["id"], text, got.Seq, began, time.Now()})
 	return nil

@@ -89,7 +89,7 @@ func TestBrowserREADMETour(t *testing.T) {
 	tour.click(staff, "Claim")
 	patron.waitPhase("talking")
 	staff.sayOnBoard("I will ask our archivist.")
-	patron.waitLine("I will ask our archivist.")
+	patron.waitStaffMessage("I will ask our archivist.")
 	tour.click(staff, "Create ticket")
 	staff.clickLabelled("dialog[open] .main", "Create ticket")
 	staff.wait("the form has closed", `!$("dock-form").open`)

@@ -36,7 +36,7 @@ func (r *runningDemo) renew(i int) *x509.Certificate {
 	}
 	cert, err1 := os.ReadFile(r.CA)
 	key, err2 := os.ReadFile(strings.TrimSuffix(r.CA, "pem") + "key")
-	authority, err := clusterca.LoadCA(clusterca.KeyPair{Cert: cert, Key: key})
+	ca, err := clusterca.LoadCA(clusterca.KeyPair{Cert: cert, Key: key})
 	if err := errors.Join(err1, err2, err); err != nil {
 		r.t.Fatal(err)
 	}
@@ -44,7 +44,7 @@ func (r *runningDemo) renew(i int) *x509.Certificate {
 	for _, ip := range old.Leaf.IPAddresses {
 		hosts = append(hosts, ip.String())
 	}
-	pair, err := authority.Server(hosts, time.Now())
+	pair, err := ca.Server(hosts, time.Now())
 	if err != nil {
 		r.t.Fatal(err)
 	}
@@ -54,7 +54,7 @@ func (r *runningDemo) renew(i int) *x509.Certificate {
 	return old.Leaf
 }
 
-// shown returns the certificate that an address shows; it has to be of the desk's authority.
+// shown returns the certificate that an address shows; it has to be of the desk's CA.
 func (r *runningDemo) shown(w *writer, addr string) (*x509.Certificate, error) {
 	conn, err := tls.DialWithDialer(&net.Dialer{Timeout: timeout}, "tcp", addr, &tls.Config{ServerName: r.Domain, RootCAs: w.roots})
 	if err != nil {

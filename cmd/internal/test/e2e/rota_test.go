@@ -15,7 +15,7 @@ import (
 
 // Chats ring for staff on an imported rota. Other staff stay online until they send "off", and then
 // get no chats until they send "on".
-func TestTheRotaRings(t *testing.T) {
+func TestRotaDecidesWhoIsRung(t *testing.T) {
 	testenv.Integration(t)
 	t.Parallel()
 	r := start(t, 1)

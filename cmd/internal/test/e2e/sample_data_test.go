@@ -125,7 +125,7 @@ func TestBrowserSampleDataWalkthrough(t *testing.T) {
 	staff.click(`document.querySelector("[accesskey=t]")`)
 	patron.waitPhase("talking")
 	staff.sayOnBoard("Yes, for four weeks.")
-	patron.waitLine("Yes, for four weeks.")
+	patron.waitStaffMessage("Yes, for four weeks.")
 
 	staff.openSampleTicket(r)
 	staff.wait("the reply form is shown", `$("reply") && document.readyState === "complete"`)

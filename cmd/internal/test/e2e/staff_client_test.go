@@ -22,9 +22,10 @@ import (
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
-// writer is a member of staff on a client with stream management, who answers one chat line by line. A line counts when
-// the server has acknowledged its stanza. After a broken connection the client signs in elsewhere, asks how far it got, and
-// sends the rest again: what XEP-0198 §5 lets a client do.
+// writer is a member of staff on a client with stream management, who answers one chat message by
+// message. A message counts when the server has acknowledged its stanza. After a broken connection
+// the client signs in elsewhere, asks how far it got, and sends the rest again: what XEP-0198 §5
+// lets a client do.
 type writer struct {
 	addrs []string
 	at    int
@@ -33,7 +34,7 @@ type writer struct {
 	chat  string // its address
 	dial  func(ctx context.Context, addr string) (net.Conn, error)
 
-	patient time.Duration // with one line
+	patient time.Duration // with one message
 	limit   time.Duration // for one answer of the server
 
 	conn    *tls.Conn
@@ -278,7 +279,8 @@ func (w *writer) exchange(xml, want string) (*element.Element, error) {
 	}
 }
 
-// checkAnswers compares what the server acknowledged with what the patron of the chat reads: each line exactly once.
+// checkAnswers compares what the server acknowledged with what the patron of the chat reads: each
+// message exactly once.
 func checkAnswers(acked []string, events []event) []string {
 	var wrong []string
 	there := map[string]int{}

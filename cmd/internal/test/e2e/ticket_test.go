@@ -200,7 +200,7 @@ func TestAnswerAfterThePatronLeft(t *testing.T) {
 	testenv.Integration(t)
 	t.Parallel()
 	m := startMailed(t, "--set", "clocks.patron_detached=1s", "--set", "clocks.patron_gone=2s",
-		"--set", "clocks.mail_hold=8s") // both lines go in one mail
+		"--set", "clocks.mail_hold=8s") // both messages go in one mail
 	r := m.runningDemo
 	bot := "desk@" + r.ChatDomain
 	ana := onProfanity{xmpptest.StartProfanity(t, r.login("ana", 0))}
@@ -246,7 +246,7 @@ func TestChatOnTheBoard(t *testing.T) {
 	page.waitPhase("talking")
 	staff.wait("the question is read", `$("pane-lines").textContent.includes("Where do I return a book?")`)
 	staff.sayOnBoard("At the desk by the door. " + manyScripts)
-	page.waitLine("At the desk by the door. " + manyScripts)
+	page.waitStaffMessage("At the desk by the door. " + manyScripts)
 	page.say("Thanks! " + manyScripts)
 	staff.wait("the thanks are read", `$("pane-lines").textContent.includes(`+quote("Thanks! "+manyScripts)+`)`)
 	staff.sayOnBoard("!note came in a hurry")

@@ -17,8 +17,8 @@ import (
 )
 
 var (
-	letterRow  = regexp.MustCompile(`href="(/outbox/\d+)">Your chat with `)
-	letterLink = regexp.MustCompile(`https?://\S+/transcript/[\w-]+`)
+	transcriptMailRow  = regexp.MustCompile(`href="(/outbox/\d+)">Your chat with `)
+	transcriptMailLink = regexp.MustCompile(`https?://\S+/transcript/[\w-]+`)
 )
 
 // Transcript emails are deduplicated across nodes and limited to three per address per day. Their
@@ -62,17 +62,17 @@ func TestTranscriptsByMail(t *testing.T) {
 	}
 	s.signIn(last, saved.Admin) // others see no mail that belongs to no ticket
 	var rows [][]string
-	r.until("three letters stand in the outbox", func() error {
+	r.until("the outbox has three emails", func() error {
 		res, page := s.do(http.NewRequestWithContext(t.Context(), http.MethodGet, nodeURL(last, "staff.localhost", "/outbox"), nil))
-		if rows = letterRow.FindAllStringSubmatch(string(page), -1); len(rows) != 3 {
-			return fmt.Errorf("%s, %d letters", res.Status, len(rows))
+		if rows = transcriptMailRow.FindAllStringSubmatch(string(page), -1); len(rows) != 3 {
+			return fmt.Errorf("%s, %d emails", res.Status, len(rows))
 		}
 		return nil
 	})
-	letter := html.UnescapeString(string(s.get(nodeURL(last, "staff.localhost", rows[2][1]))))
-	link := letterLink.FindString(letter)
-	if link == "" || strings.Contains(letter, "secret") {
-		t.Fatalf("the letter: %s", letter)
+	body := html.UnescapeString(string(s.get(nodeURL(last, "staff.localhost", rows[2][1]))))
+	link := transcriptMailLink.FindString(body)
+	if link == "" || strings.Contains(body, "secret") {
+		t.Fatalf("got email %s, want a transcript link and no secret", body)
 	}
 	for node := range 3 {
 		if status, page := r.fetch(t, node, link); status != http.StatusOK || !strings.Contains(page, "You: Question 0, with a secret") {

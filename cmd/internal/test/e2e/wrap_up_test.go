@@ -33,7 +33,7 @@ func TestTimedOutChatIsTriaged(t *testing.T) {
 	ana.Say(chat, "!wait 30")
 	page.wait("the wait is in the conversation", `$("lines").textContent.includes("30 minutes")`)
 	ana.Say(chat, "Hello, how can I help?")
-	page.waitLine("Hello, how can I help?")
+	page.waitStaffMessage("Hello, how can I help?")
 	page.wait("the wait holds", `$("status").textContent.includes("minutes")`)
 	ana.Say(chat, "!endwait")
 	page.wait("the wait has ended", `!$("status").textContent.includes("minutes")`)

@@ -14,7 +14,8 @@ import (
 	"refdesk/cluster/lib/testenv"
 )
 
-// A namesake from the directory learns nothing of a missed chat, and its patron nothing of the directory.
+// A person of the same name in the directory learns nothing of a missed chat, and its patron
+// nothing of the directory.
 func TestWrongPersonKeepsUsernameConflictsApart(t *testing.T) {
 	testenv.SkipIfShort(t)
 	t.Parallel()
@@ -53,7 +54,7 @@ func TestWrongPersonKeepsUsernameConflictsApart(t *testing.T) {
 	for _, path := range []string{"/tickets/2", "/tickets/3", history} {
 		_, page := lena.do(http.NewRequest(http.MethodGet, url(path), nil))
 		if strings.Contains(string(page), "bankruptcy") || strings.Contains(string(page), "/chats/1") {
-			t.Errorf("%s shows the chat of a namesake: %s", path, page)
+			t.Errorf("%s shows the chat of another person with the same name: %s", path, page)
 		}
 	}
 

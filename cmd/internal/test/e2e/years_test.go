@@ -110,7 +110,7 @@ func (d *filledDesk) keepNames(days int) {
 	}
 }
 
-// longestWait returns how long a line of the patron took at most while something was done.
+// longestWait returns how long a message of the patron took at most while something was done.
 func (d *filledDesk) longestWait(work func()) (longest time.Duration) {
 	d.b.Helper()
 	ctx, cancel := context.WithCancel(d.b.Context())

@@ -77,7 +77,7 @@ func TestHealthChecksAreCentralised(t *testing.T) {
 	}
 
 	if got := slices.Compact(callers["NodesAlert"]); !slices.Equal(got, []string{"CheckQuorum", "RunAlerts"}) {
-		t.Errorf("%q raise alarms; put the problem on the list, with a title", got)
+		t.Errorf("%q raise alerts; put the problem on the list, with a title", got)
 	}
 }
 

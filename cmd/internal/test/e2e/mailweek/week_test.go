@@ -421,7 +421,7 @@ func TestWeek(t *testing.T) {
 		w.newestAnswer(a, "12 January")
 	}
 
-	// An address with a slip, an answer that is taken back, an absence note, a forwarded question.
+	// An address with a typo, an answer that is unsent, an out-of-office reply, a forwarded question.
 	w.answers(of("Hank Morris"), "We have it at the front desk.")
 	w.desk.Admin(&desk.SetSetting{Setting: desk.Setting{Name: "clock.mail_hold", Value: "1h"}})
 	priya := of("Priya Nair")
@@ -474,11 +474,11 @@ func TestWeek(t *testing.T) {
 		t.Errorf("spam: %v", w.list("spam"))
 	}
 
-	// A ticket that is put off by four days. It comes back on the first open day from then on.
+	// A ticket that is snoozed for four days. It comes back on the first open day from then on.
 	sofia := of("Sofia Lindqvist")
 	w.press(w.page("/tickets/"+sofia), "/tickets/"+sofia+"/postpone", url.Values{"until": {w.desk.Now().AddDate(0, 0, 4).Format(time.DateOnly)}})
 	if !strings.Contains(fmt.Sprint(w.list("postponed")), "Sofia Lindqvist") {
-		t.Error("Sofia isn't on the list of what was put off")
+		t.Error("Sofia isn't on the list of snoozed tickets")
 	}
 
 	// Many answers of the everyday kind, and two patrons who say thanks.
