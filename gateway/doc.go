@@ -4,11 +4,11 @@
 // may import its own layer and the lower ones, which are listed from the top:
 //
 //	web, xmpp                protocols and pages
-//	notify                   delivers events
-//	console                  what staff type and read
+//	notify                   event delivery
+//	console                  staff commands, and the text of responses and events
 //	ops                      operations that several entry points share
-//	auth                     who is asking
-//	format, wording, limit   files, text and limits
+//	auth                     authentication
+//	format, wording, limit   file and stanza formats, shared English text, and rate limits
 //
 // None of them imports bridge, search or the replication code. They reach the desk through
 // desk.Store.
