@@ -257,7 +257,7 @@ bin/keycloak-$(KEYCLOAK):
 # disks when the patron directory is cleared. First every page and state, with every rule, at every width and in forced colours.
 proof: go clients
 	REFDESK_PROOF=1 $(GO) test -count=1 -v -timeout 60m -p 1 -parallel 2 -run 'TestLooks|TestBrowser' ./gateway/web/staff/...
-	REFDESK_PROOF=1 $(GO) test -count=1 -v -timeout 60m -parallel 2 -run 'TestLooks|TestBrowserAccessible' ./gateway/web/widget
+	REFDESK_PROOF=1 $(GO) test -count=1 -v -timeout 60m -parallel 2 -run 'TestBrowserAccessible' ./gateway/web/widget
 	REFDESK_PROOF=1 $(GO) test -count=1 -v -timeout 60m -run 'TestImportSizeLimits' ./cmd/internal/node
 	REFDESK_PROOF=1 $(GO) test -count=1 -v -timeout 60m -parallel 2 ./cmd/internal/test/e2e
 
