@@ -19,7 +19,6 @@ import (
 	"github.com/hashicorp/raft"
 
 	domain "refdesk/cluster/desk"
-	"refdesk/cluster/internal/snapshot"
 	"refdesk/cluster/raftlog"
 	"refdesk/cluster/store"
 	"refdesk/cluster/wire"
@@ -210,14 +209,14 @@ func (d *oldDesk) emptyLog(i int) bool {
 		return false
 	}
 
-	marker, err := json.Marshal(snapshot.Marker{
-		Version:     snapshot.Version,
-		ID:          "purged",
-		Index:       s.applied.Index,
-		Term:        s.applied.Term,
-		Applied:     s.applied.Index,
-		Config:      raft.DecodeConfiguration(s.applied.Config),
-		ConfigIndex: s.applied.ConfigIndex,
+	marker, err := json.Marshal(map[string]any{
+		"Version":     1,
+		"ID":          "purged",
+		"Index":       s.applied.Index,
+		"Term":        s.applied.Term,
+		"Applied":     s.applied.Index,
+		"Config":      raft.DecodeConfiguration(s.applied.Config),
+		"ConfigIndex": s.applied.ConfigIndex,
 	})
 	mustSucceed(d.t, err)
 	mustSucceed(d.t, os.WriteFile(filepath.Join(d.nodes[i].dir, "snapshot", "marker.json"), marker, 0o600))
