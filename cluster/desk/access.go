@@ -12,7 +12,7 @@ const (
 	ReadPublic         Action = iota + 1 // departments, public names
 	ReadOwnChat                          // as its patron
 	WriteOwnChat                         // as its patron
-	ReadChat                             // as staff: lines, notes, contact
+	ReadChat                             // as staff: messages, notes, contact
 	ClaimWaiting                         // claim a chat
 	HandleChat                           // release, transfer, close: reserved for its owner
 	WriteInChat                          // write to the patron: owner or joined
@@ -56,7 +56,7 @@ type AccessObject struct {
 	Owner       string   // account that owns the chat, session or data
 	Joined      []string // accounts that joined the chat
 	To          string   // account that a transfer is offered to
-	Rung        []string // accounts that the chat rang for, including backups
+	Rung        []string // accounts that the chat rang for, including fallbacks
 	Home        []string // departments of a ringing chat's own library; see IsOnlyRungAsFallback
 	Urgent      bool     // an UrgentChat, which its departments can't read
 	Contacts    []string // contacts, if the chat is urgent

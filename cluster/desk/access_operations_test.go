@@ -30,14 +30,14 @@ func (d operation) withLibraries() operation {
 // later is a step in which two minutes pass.
 var later setupCommand
 
-// timers is a step in which the timers fire that are due.
+// timers is a step that fires the expired timers.
 var timers = setupCommand{node, &desk.FireTimer{}}
 
 // operationGroup is a table of testdata/permissions.md.
 type operationGroup struct {
 	title      string
-	department bool // its deeds end at the border of the department, not only at that of the library
-	open       bool // they touch nothing of another library, or nothing that it minds
+	department bool // its operations are scoped to the department, not only to the library
+	open       bool // its operations touch no private data of another library
 	operations []operation
 }
 

@@ -33,10 +33,10 @@ var askers = []struct{ account, heading string }{
 	{"tom", "trainees"}, {"nils", "operators"}, {"nora", "leads"}, {"mia", "other departments' leads"}, {"sue", "other libraries' leads"}, {"ada", "admins"},
 }
 
-// The askers that tests look at by themselves.
+// The askers that tests refer to individually.
 const otherDepartment, otherLibrary = 3, 4
 
-// What the stage has. Olga is an operator of the department north.
+// The fixture's records. Olga is an operator of the department north.
 const waitingChat, olgasChat, missedChat, aTicket, otherTicket = 1, 2, 3, 4, 5
 
 // rightsDesk is the desk on which operations are attempted.
@@ -341,8 +341,8 @@ func TestRightsTableHasEveryCommand(t *testing.T) {
 	}
 }
 
-// objectless lists the functions that ask for a right of leads or their staff without saying to
-// what, by the reason.
+// objectless lists, by reason, the functions that check a lead's or staff permission without an
+// object.
 var objectless = map[string][]string{
 	"all colleagues can write to each other and upload files": {"SendDirectMessage.apply", "SendStanza.apply", "AddFile.apply", "state.ownUpload"},
 	"it changes only what is the actor's own":                 {"UndoChat.apply", "UseSavedReply.apply", "StartPractice.apply", "RecordAccess.apply"},
@@ -353,8 +353,7 @@ var objectless = map[string][]string{
 	},
 }
 
-// TestCommandsNameWhatTheyTouch: an empty object is for the rights of nodes and administrators,
-// which know no borders.
+// An empty object is only for the permissions of nodes and admins, which have no tenant scope.
 func TestCommandsNameWhatTheyTouch(t *testing.T) {
 	borderless := []string{"NodeOperations", "ManageDesk", "ManageStaff", "EraseRecords", "cmp.Or(row.Permission, ManageDesk)"} // settings are the whole desk's
 	for name, permission := range listedCommands(t) {

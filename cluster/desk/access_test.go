@@ -8,8 +8,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestPermissions holds Can to a table: action × role × whether the chat is of the own department, of a
-// foreign one, or one's own.
+// TestPermissions checks Can against a table: action × role × whether the chat is in the actor's
+// department, in another one, or the actor's own.
 func TestPermissions(t *testing.T) {
 	type place struct {
 		name   string
@@ -24,7 +24,7 @@ func TestPermissions(t *testing.T) {
 		{"offered", desk.AccessObject{Departments: []string{"digital"}, Owner: "ben", To: "ana"}},
 	}
 
-	// One letter a role: v t o l a. A capital may, a small letter may not.
+	// One letter per role: v t o l a. Upper case is allowed, lower case is refused.
 	want := map[desk.Action][]string{
 		desk.ReadPublic:         {"VTOLA", "VTOLA", "VTOLA", "VTOLA", "VTOLA"},
 		desk.ReadOwnChat:        {"vtola", "vtola", "vtola", "vtola", "vtola"},

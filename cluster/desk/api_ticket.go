@@ -10,7 +10,7 @@ const ChannelAPI Channel = "api"
 // AuditCreated is the AuditEntry.What for a ticket that was created with an API key.
 const AuditCreated = "created"
 
-// ResultAcknowledged is the Value of SubmitTicket's reply if an acknowledgement was queued.
+// ResultAcknowledged is the Value of SubmitTicket's result if an acknowledgement was queued.
 const ResultAcknowledged = "acknowledged"
 
 // UploadedFile is an attachment that has not been stored yet.

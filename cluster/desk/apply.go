@@ -4,11 +4,11 @@ package desk
 
 import "fmt"
 
-// Apply applies one command to the state behind tx and returns the reply and the events it caused.
+// Apply applies one command to the state behind tx and returns the result and the events it caused.
 //
-// A refused command returns a *Error and changes nothing, except that the result is recorded under
-// its idempotency key. Any other error means that the state is corrupt or that the command is from
-// a newer version; the node must stop.
+// A refused command returns a *Error and changes nothing, except that the refusal is recorded under
+// its idempotency key. Any other error means that the state is corrupt or that the command is from a
+// newer version; the node must stop.
 //
 // A command that panics is rolled back and refused with Internal, which is not recorded;
 // see PanicReporter. A panic in tx or during a rollback is not recovered.

@@ -2,7 +2,7 @@
 
 package desk
 
-// DryRun dry-runs a command as the reader's actor at now, and returns the error that Apply would. It
+// DryRun tries a command as the reader's actor at now, and returns the error that Apply would. It
 // changes nothing, so one call does not see the writes of another.
 func (r Reader) DryRun(c Command, now Time) error {
 	_, err := r.dryRun(c, now).run()

@@ -9,7 +9,7 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// A trial says what the command would be told, and leaves nothing behind.
+// A dry run returns the command's error and writes nothing.
 func TestDryRun(t *testing.T) {
 	s := desktest.NewCurrentStore()
 	must(t, s.Library())
@@ -25,7 +25,7 @@ func TestDryRun(t *testing.T) {
 		want desk.ErrorCode
 	}{
 		{lena, &desk.SetFAQ{FAQ: faq("new"), New: true}, ""},
-		{lena, &desk.SetFAQ{FAQ: faq("new"), New: true}, ""}, // the first trial is forgotten
+		{lena, &desk.SetFAQ{FAQ: faq("new"), New: true}, ""}, // the first dry run left no trace
 		{lena, &desk.ImportFAQ{Import: "1", FAQ: faq("new")}, ""},
 		{lena, &desk.SetFAQ{FAQ: faq("not a name")}, desk.Invalid},
 		{lena, &desk.DeleteFAQ{Slug: "new"}, desk.NotFound},

@@ -34,7 +34,7 @@ type auditField struct {
 // existsField is a pseudo-field that changes when a record is added or removed.
 var existsField = auditField{value: "yes"}
 
-// shownField returns a field whose value is safe to log: a number, an enum value, a DeskID or a host name.
+// shownField returns a field whose value is safe to log: a number, an enum value, an ID or a host name.
 func shownField(field string, value any) auditField {
 	f := auditField{field: field}
 	switch v := value.(type) {

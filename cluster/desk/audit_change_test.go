@@ -87,8 +87,8 @@ func TestAuditRecordsChangedFields(t *testing.T) {
 	l.verify()
 }
 
-// TestAuditOmitsFreeText: whatever people type as a name, an address or a text, and in whatever
-// order, the log doesn't repeat it.
+// The audit log never contains a name, an address or a text that users typed, in any order of
+// commands.
 func TestAuditOmitsFreeText(t *testing.T) {
 	rapid.Check(t, func(r *rapid.T) {
 		l := newAuditLog(t)
@@ -135,8 +135,7 @@ func TestAuditOmitsFreeText(t *testing.T) {
 	})
 }
 
-// TestAuditLogsXMPPSignInHourly: a phone that keeps connecting doesn't fill the log, and a page
-// that is opened is no sign-in.
+// A phone that keeps reconnecting doesn't fill the log, and opening a page is not a sign-in.
 func TestAuditLogsXMPPSignInHourly(t *testing.T) {
 	l := newAuditLog(t)
 	for i, x := range []struct {
@@ -159,8 +158,7 @@ func TestAuditLogsXMPPSignInHourly(t *testing.T) {
 	}
 }
 
-// TestAuditCountsAreAggregated: what several nodes count in an hour is added up, and names that are no
-// account leave nothing.
+// The counts of several nodes in one hour are added up, and unknown account names are dropped.
 func TestAuditCountsAreAggregated(t *testing.T) {
 	l := newAuditLog(t)
 	since := l.s.Now()

@@ -10,8 +10,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestEachCommandIsAudited: whatever gives somebody rights, or access to what patrons wrote, writes
-// an entry. A new command has to do so here, or to join one of the reasons above.
+// Every command that grants permissions, or access to what patrons wrote, writes an audit entry. A new
+// command must be listed in auditSteps or in unaudited.
 func TestEachCommandIsAudited(t *testing.T) {
 	l := newAuditLog(t)
 	known := map[string]string{}

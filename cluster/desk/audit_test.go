@@ -359,8 +359,8 @@ func conversationAuditSteps() []auditStep {
 	}
 }
 
-// TestAuditDeduplicatesReads: one entry for one person and one chat, none for their own, and none for a
-// chat that waits for somebody.
+// Repeated reads of a chat by one account write one entry. Reading one's own chat or a waiting chat
+// writes none.
 func TestAuditDeduplicatesReads(t *testing.T) {
 	l := newAuditLog(t)
 	read := func(by desk.Actor, kind string, number uint64, want int) {
@@ -403,8 +403,8 @@ func TestAuditDeduplicatesReads(t *testing.T) {
 	}
 }
 
-// TestAuditLogRetention: entries go when their term is over, the rest is still a chain, and the next one
-// continues it.
+// Entries expire after their retention period. The rest still form a chain, which the next entry
+// continues.
 func TestAuditLogRetention(t *testing.T) {
 	l := newAuditLog(t)
 	first := len(l.entries())
@@ -439,8 +439,7 @@ func (l *auditLog) verify() {
 	}))
 }
 
-// TestAuditLogNamesNoPatron: nothing that a patron is called or wrote gets into the log, so an
-// erasure has nothing to do there.
+// No patron's name or text gets into the log, so an erasure can skip it.
 func TestAuditLogNamesNoPatron(t *testing.T) {
 	l := newAuditLog(t)
 	l.do(byPatron, &desk.OpenChat{

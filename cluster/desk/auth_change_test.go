@@ -289,8 +289,7 @@ func accountChanges() map[string]accountChange {
 	return changes
 }
 
-// TestAccountChangeSideEffects: what ends and who is told depends on the change, not on the way in
-// which it came.
+// What is revoked and who is notified depend on the change, not on the command that made it.
 func TestAccountChangeSideEffects(t *testing.T) {
 	for name, c := range accountChanges() {
 		t.Run(name, func(t *testing.T) {
@@ -316,9 +315,8 @@ func TestAccountChangeSideEffects(t *testing.T) {
 	}
 }
 
-// TestAccountOwnerIsNotified: after any changes, each address that the account had before or after one hears
-// of it within an hour, nobody hears of what changed nothing, and no address gets many mails in an
-// hour.
+// After any changes, each address that the account had before or after one is notified within an hour.
+// A command that changes nothing sends no notice, and each address is rate-limited.
 func TestAccountOwnerIsNotified(t *testing.T) {
 	changes := accountChanges()
 	names := slices.Sorted(maps.Keys(changes))
@@ -333,7 +331,7 @@ func TestAccountOwnerIsNotified(t *testing.T) {
 			for _, n := range o.mails() {
 				got[n.To] += len(n.Changes)
 				if slices.ContainsFunc(n.Changes, func(c desk.AccountChange) bool { return c.Kind == desk.EmailSet }) {
-					continue // that never waits
+					continue // that notice is never delayed
 				}
 				sent[n.To] = append(sent[n.To], o.s.Now())
 				if at := sent[n.To]; len(at) > 5 && o.s.Now().Sub(at[len(at)-6]) < time.Hour {
@@ -344,7 +342,7 @@ func TestAccountOwnerIsNotified(t *testing.T) {
 
 		for _, name := range rapid.SliceOfN(rapid.SampledFrom(names), 1, 15).Draw(t, "changes") {
 			before, old := o.credentials()
-			_ = changes[name].do(o) // not each is possible after each
+			_ = changes[name].do(o) // some sequences are refused
 			if after, now := o.credentials(); after != before {
 				for _, to := range slices.Compact([]string{old, now}) {
 					want[to]++
@@ -363,8 +361,7 @@ func TestAccountOwnerIsNotified(t *testing.T) {
 	})
 }
 
-// TestAccountSetupLimitsNotices: people who are added and invited hear nothing, and get one mail about what
-// they set up then.
+// Adding and inviting staff sends no notice. Setting up the account then sends one.
 func TestAccountSetupLimitsNotices(t *testing.T) {
 	o := newAccountDesk(t)
 	o.must(o.s.Admin(o.edit(func(p *desk.Staff) { p.Role = desk.RoleLead })))
@@ -384,8 +381,8 @@ func TestAccountSetupLimitsNotices(t *testing.T) {
 	}
 }
 
-// TestDisownAccountChanges: whatever somebody did to keep an account, the link in the owner's mail leaves them
-// nothing, even if they used theirs first.
+// The link in the owner's email revokes all of an intruder's access, even if the intruder used their
+// own link first.
 func TestDisownAccountChanges(t *testing.T) {
 	o := newAccountDesk(t)
 	o.addCredentials()
@@ -418,7 +415,7 @@ func TestDisownAccountChanges(t *testing.T) {
 	}
 }
 
-// TestEmailAccountChangeNoticeIsImmediate, however many mails somebody has caused before.
+// The notice of an address change is sent at once, even after the rate limit has been reached.
 func TestEmailAccountChangeNoticeIsImmediate(t *testing.T) {
 	o := newAccountDesk(t)
 	o.addCredentials()

@@ -54,7 +54,7 @@ const maxIdentityLen = 500
 
 // AdmitIdentity creates or updates an account from an issuer's claims about its owner. An existing
 // account is linked to the identity only if match allows it and it has no other identity at that
-// issuer. Once linked, the subject alone identifies the account. The reply's Staff is the account.
+// issuer. Once linked, the subject alone identifies the account. The result's Staff is the account.
 type AdmitIdentity struct {
 	Issuer, Subject string
 	Account         string // the preferred name for a new account

@@ -34,7 +34,7 @@ const (
 // lacksGroups reports whether the user signed in without the groups that they had before.
 func (e SignInResult) lacksGroups() bool { return e == SignInGroupsAbsent || e == SignInDoubted }
 
-// ResultAccessDenied is the reply's Value if an AdmitIdentity with SignIn denies access. It is not an
+// ResultAccessDenied is the result's Value if an AdmitIdentity with SignIn denies access. It is not an
 // error, because an error would roll back the command's writes.
 const ResultAccessDenied = "not-vouched"
 

@@ -90,8 +90,8 @@ func (p *provider) assertGroupsProblem(want desk.GroupsProblem, disabled ...stri
 
 const operator = desk.RoleOperator
 
-// TestLeavingTheGroups: who is refused for having left is out everywhere, and back with the groups.
-// The only admin isn't.
+// A user who has left the groups is disabled everywhere, and is enabled again on rejoining. The only
+// admin is exempt.
 func TestLeavingTheGroups(t *testing.T) {
 	for name, left := range map[string]desk.GroupsClaim{"other groups": desk.GroupsListed, "not a word": desk.GroupsAbsent} {
 		t.Run(name, func(t *testing.T) {
@@ -104,7 +104,7 @@ func TestLeavingTheGroups(t *testing.T) {
 			token := "0123456789012345678901234567890123456789012345678901234567890123"
 			must(t, p.s.Admin(&desk.OpenWebSession{Hash: token, Account: "maya"}))
 			must(t, p.s.Connect("maya"))
-			for range 2 { // trying again helps nobody
+			for range 2 { // retrying changes nothing
 				if in, err := p.signIn("maya", 0, left); in || err != nil {
 					t.Errorf("maya has left: in %v, %v", in, err)
 				}
@@ -140,7 +140,7 @@ func TestLeavingTheGroups(t *testing.T) {
 	}
 }
 
-// TestSignInWithUnknownGroups: too many to be listed, or a question that failed, change nobody's rights.
+// If there are too many groups to list, or the lookup failed, no permissions change.
 func TestSignInWithUnknownGroups(t *testing.T) {
 	p := newProvider(t, "rosa")
 	for _, who := range []string{"maya", "nia"} {
@@ -164,7 +164,7 @@ func TestSignInWithUnknownGroups(t *testing.T) {
 	}
 }
 
-// TestProviderThatStopsNamingGroups: at most one account is changed, and an admin reads so.
+// If a provider stops sending groups, at most one account changes, and admins are warned.
 func TestProviderThatStopsNamingGroups(t *testing.T) {
 	people := []string{"maya", "nia", "otto", "zoe"}
 	for name, others := range map[string]desk.Role{"nobody else": 0, "others look on": desk.RoleViewer} {
@@ -213,7 +213,7 @@ func TestProviderThatStopsNamingGroups(t *testing.T) {
 	}
 }
 
-// TestRenamedGroups: a group that was renamed at the provider doesn't empty the desk.
+// Renaming a group at the provider doesn't disable all staff.
 func TestRenamedGroups(t *testing.T) {
 	p := newProvider(t)
 	var people []string
@@ -234,8 +234,8 @@ func TestRenamedGroups(t *testing.T) {
 	p.assertGroupsProblem(desk.GroupsRenamed, "staff2", "staff1", "staff0")
 }
 
-// TestAdmittedByHand: whom an admin let in, and no group ever did, stays although no group does. So
-// does whom an admin lets in again.
+// An account that an admin added, and that no group ever admitted, stays enabled without a group. So
+// does one that an admin enables again.
 func TestAdmittedByHand(t *testing.T) {
 	p := newProvider(t, "rosa", "nia")
 	joins := func(x *desk.AdmitIdentity) { x.Join, x.Managed = true, false }
@@ -246,7 +246,7 @@ func TestAdmittedByHand(t *testing.T) {
 		t.Fatalf("sign-in = %v, %v, want true, nil", in, err)
 	}
 
-	for _, who := range []string{"ana", "maya"} { // from then on groups say who may work here
+	for _, who := range []string{"ana", "maya"} { // from then on groups decide access
 		if in, err := p.signIn(who, 0, desk.GroupsListed); in || err != nil {
 			t.Errorf("%s: in %v, %v", who, in, err)
 		}
@@ -266,8 +266,8 @@ func TestAdmittedByHand(t *testing.T) {
 	p.assertAccounts("an admin has let her in again", "maya operator, ", "maya")
 }
 
-// TestIdleAccounts: who doesn't sign in at the provider any more is out after a while, on desks
-// that want it.
+// If idle expiry is on, accounts that stop signing in at the provider are disabled after the idle
+// period.
 func TestIdleAccounts(t *testing.T) {
 	p := newProvider(t, "rosa")
 	x := &desk.DisableIdleAccounts{Issuer: university, Directory: "ldaps://ldap.u.example"}
@@ -296,7 +296,7 @@ func TestIdleAccounts(t *testing.T) {
 
 	days := func(n int) { must(t, p.s.Advance(time.Duration(n)*24*time.Hour)) }
 	owner := func(x *desk.AdmitIdentity) { x.Join = true }
-	must(t, p.s.Admin(&desk.AdmitIdentity{Issuer: university, Subject: "old", Account: "old", Name: "Old", Role: operator})) // nobody knows since when
+	must(t, p.s.Admin(&desk.AdmitIdentity{Issuer: university, Subject: "old", Account: "old", Name: "Old", Role: operator})) // the last sign-in is unknown
 	for who, edit := range map[string]func(*desk.AdmitIdentity){
 		"maya": owner, "nia": owner, "rosa": owner, "ana": func(x *desk.AdmitIdentity) { x.Join, x.Managed = true, false }, "dora": owner,
 	} {

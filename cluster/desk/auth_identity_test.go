@@ -65,11 +65,12 @@ func TestIdentities(t *testing.T) {
 		t.Errorf("an account from before: %q, %v", got, err)
 	}
 
-	// The directory's word on rights: none means out.
+	// The directory decides the role. No role means no access.
 	got, err = admit(desk.AdmitIdentity{Subject: "1", Account: "nia", Managed: true})
 	wants("she has left the group", got, err, &desk.Error{Code: desk.NotAllowed, Field: "role"})
 
-	// Missing people are disabled and come back; whom an admin has disabled stays out.
+	// Missing users are disabled, and enabled when they return. An account that an admin disabled
+	// stays disabled.
 	must(t, s.Admin(&desk.DisableIdentity{Issuer: university, Subject: "1"}))
 	if !member(t, s, "nia").Disabled {
 		t.Error("she is not in the directory and may sign in")
@@ -82,7 +83,7 @@ func TestIdentities(t *testing.T) {
 	got, err = admit(desk.AdmitIdentity{Subject: "1", Account: "nia"})
 	wants("an admin has disabled her", got, err, &desk.Error{Code: desk.NotAllowed})
 
-	// One admin always gets in.
+	// The last admin can always sign in.
 	must(t, s.Admin(&desk.SetStaff{Staff: desk.Staff{
 		Account:    "rosa",
 		Name:       "Rosa",
@@ -98,8 +99,8 @@ func TestIdentities(t *testing.T) {
 	}
 }
 
-// TestDisabledByAnAdmin: whom an admin disables stays out although the directory had dropped them
-// before, and lists them again.
+// An account that an admin disables stays disabled, even if the directory had dropped it before and
+// lists it again.
 func TestDisabledByAnAdmin(t *testing.T) {
 	for name, letIn := range map[string]bool{"while they were missing": false, "after letting them in again": true} {
 		t.Run(name, func(t *testing.T) {
@@ -144,8 +145,7 @@ func TestDisabledByAnAdmin(t *testing.T) {
 	}
 }
 
-// TestLinkingIdentities: an account is linked to the identity that its owner names, to one at each
-// issuer, and an admin separates them.
+// An owner can link their account to one identity at each issuer, and an admin can unlink them.
 func TestLinkingIdentities(t *testing.T) {
 	p := newProvider(t, "rosa")
 	join := func(account, subject string) error {

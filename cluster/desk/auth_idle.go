@@ -15,8 +15,8 @@ const (
 	maxIdleDays     = 3650
 )
 
-// DisableIdleAccounts disables accounts that haven't signed in at a provider for IdleDaysSetting days. If
-// an account's last sign-in is unknown, its idle period starts now. The reply's Value is "more" if
+// DisableIdleAccounts disables accounts that haven't signed in at a provider for IdleDaysSetting days.
+// If an account's last sign-in is unknown, its idle period starts now. The result's Value is "more" if
 // accounts remain.
 type DisableIdleAccounts struct {
 	Issuer    string // the provider; "" = none, so that no account expires

@@ -19,7 +19,8 @@ const (
 	LinkEnrol  OneTimeLinkKind = "enrol"  // two-factor enrolment
 )
 
-// OneTimeLink is a one-time link. The desk only stores the hash of its token.
+// OneTimeLink is a single-use link to an account; see OneTimeLinkKind. The desk stores only the hash
+// of its token.
 type OneTimeLink struct {
 	Hash    string // hex SHA-256 of the token
 	Kind    OneTimeLinkKind
@@ -102,9 +103,9 @@ func (s *state) dropLinks(account string) {
 	}
 }
 
-// RedeemOneTimeLink redeems a link and, if Password is set, sets the account's web password atomically. The
-// reply's Staff is the account. If the link was used or has expired, it fails with Ended, and
-// Error.At is the time.
+// RedeemOneTimeLink redeems a link and, if Password is set, sets the account's web password
+// atomically. The result's Staff is the account. If the link was used or has expired, it fails with
+// Ended, and Error.At is the time.
 type RedeemOneTimeLink struct {
 	Hash     string
 	Kind     OneTimeLinkKind

@@ -11,8 +11,7 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// TestOldLinksAreRevoked: an invitation that somebody else may have found opens nothing after anything
-// newer happened to the account.
+// Any later change to an account revokes its invitation, which another person may have found.
 func TestOldLinksAreRevoked(t *testing.T) {
 	const phc = "$argon2id$v=19$m=19456,t=2,p=1$AAAA$AAAA"
 	old := strings.Repeat("a", 64)

@@ -123,13 +123,13 @@ type UseSecondFactor struct {
 	Step     uint64
 	Recovery string
 
-	Count  bool   `since:"4"` // count a wrong code instead of refusing it; the reply's Value is WrongCode
+	Count  bool   `since:"4"` // count a wrong code instead of refusing it; the result's Value is WrongCode
 	Known  bool   `since:"4"` // the browser is known: a correct code was typed there before
 	InARow bool   `since:"4"` // the code for Step-1 was also correct
 	Second string `since:"4"` // the hash of another recovery code
 }
 
-// WrongCode is the Value of the reply to a wrong code that was counted. It is LastWrongCode if two
+// WrongCode is the Value of the result for a wrong code that was counted. It is LastWrongCode if two
 // codes are required from now on.
 const (
 	WrongCode     = "wrong"

@@ -11,8 +11,8 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// TestWrongCodes: they count by the account. After a few, one right code opens nothing any more,
-// and two always do.
+// Wrong codes are counted per account. After a few, one correct code is refused, but two are always
+// accepted.
 func TestWrongCodes(t *testing.T) {
 	s := desktest.NewCurrentStore()
 	must(t, s.Library())
@@ -77,7 +77,7 @@ func TestWrongCodes(t *testing.T) {
 		}
 	}
 
-	wants(true, desk.OneCode) // the owner has shown that it is them; whoever guesses elsewhere gains nothing by that
+	wants(true, desk.OneCode) // the owner has authenticated, which does not help a guesser in another browser
 	wants(false, desk.TwoCodes)
 	if got := use(desk.UseSecondFactor{Recovery: recovery("a"), Second: recovery("c")}); got != "" {
 		t.Errorf("two recovery codes: %q", got)

@@ -11,7 +11,7 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestSignInReports: admins see what came at the last sign-ins, each person once, for a while.
+// Admins see the claims of recent sign-ins, one report per user, until the reports expire.
 func TestSignInReports(t *testing.T) {
 	p := newProvider(t, "rosa")
 	report := func(who string, groups ...string) error {

@@ -58,7 +58,7 @@ func directoryIdentities(src ReadTx, account, subject string) []*Identity {
 	})
 }
 
-// UsernameConflict is a conflict: a user of a directory or provider who resembles an account, usually by
+// UsernameConflict records a user of a directory or provider who resembles an account, usually by
 // username or email address, and may or may not be its owner.
 type UsernameConflict struct {
 	Account   string `departure:"own"`

@@ -54,7 +54,7 @@ func assertUsernameConflicts(t *testing.T, s *desktest.Store, want string) {
 	}))
 }
 
-// TestDirectoryURLChange: its people keep their accounts, and those who were missing come back.
+// After the directory's URL changes, its users keep their accounts, and missing ones can return.
 func TestDirectoryURLChange(t *testing.T) {
 	p := newProvider(t)
 	x := listedAs("maya")
@@ -70,8 +70,8 @@ func TestDirectoryURLChange(t *testing.T) {
 	p.assertAccounts("she is back", "maya operator, ", "maya")
 }
 
-// TestAnAccountThatIsMeantForAnother: whoever was invited never gets the role of a namesake in the
-// directory, nor mail about their account.
+// An invited user never gets the role of a directory user with the same username, nor email about that
+// user's account.
 func TestAnAccountThatIsMeantForAnother(t *testing.T) {
 	for name, c := range map[string]struct {
 		listed          string

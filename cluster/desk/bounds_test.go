@@ -11,7 +11,7 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// TestRecordLimits: what is read whole has a bound.
+// Every set of records that is loaded whole has a size limit.
 func TestRecordLimits(t *testing.T) {
 	s := desktest.NewCurrentStore()
 	if err := s.Library(); err != nil {

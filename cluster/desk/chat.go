@@ -26,7 +26,7 @@ const (
 // CloseReason is how a closed chat ended.
 type CloseReason string
 
-// The endings. The zero value means that the owner closed the chat, or that its patron disappeared.
+// The close reasons. The zero value means that the owner closed the chat, or that its patron disappeared.
 const (
 	EndedSilent CloseReason = "silent" // the patron stopped writing
 	EndedBanned CloseReason = "banned" // staff banned the patron
@@ -57,8 +57,8 @@ type Chat struct {
 	ClosedAt          Time
 	ClosedBy          string `departure:"history"`
 	MissedAt          Time
-	MessageCount      uint64 // number of the last line
-	PatronSeq         uint64 // seq of the patron's last line
+	MessageCount      uint64 // number of the last message
+	PatronSeq         uint64 // seq of the patron's last message
 	Answered          bool   // staff have sent the patron more than holding replies
 	Received          uint64 // highest seq that the widget has received
 	Shown             uint64 // highest seq that the widget has displayed
@@ -82,7 +82,7 @@ type Chat struct {
 	Score        uint64 // the patron's rating, 1–5; 0 = none
 	Comment      string `text:"words"` // submitted with the rating
 	Undo         ChatUndo
-	NoStore      bool // lines are deleted after the chat and never indexed
+	NoStore      bool // messages are deleted after the chat and never indexed
 	Masked       bool // everything that identifies the patron was removed
 
 	EmailFromPatron bool `since:"7"` // the patron entered Email, as opposed to staff
@@ -92,7 +92,7 @@ type Chat struct {
 	Partner  string      `since:"4"` // the partner library whose staff claimed it, if any; see Library
 
 	FollowUp WaitChannel `since:"5"` // where the patron waits after the chat, if State doesn't imply it; see List
-	Settled  uint64      `since:"5"` // patron lines up to this seq moved to the ticket or need no reply
+	Settled  uint64      `since:"5"` // patron messages up to this seq moved to the ticket or need no reply
 	Unrated  bool        `since:"5"` // the patron isn't asked for a rating
 
 	// With is the partner department to which a waiting chat was transferred. It rings there first.
@@ -138,7 +138,7 @@ type Chat struct {
 	// ClearedSeq is the desk's seq when the patron cleared the chat, or 0; see ClearChat.
 	ClearedSeq uint64 `since:"16"`
 
-	// LeftSeq is the desk's seq when the patron last ended the chat, or 0. Earlier lines count as seen.
+	// LeftSeq is the desk's seq when the patron last ended the chat, or 0. Earlier messages count as seen.
 	LeftSeq uint64 `since:"17"`
 
 	// TranscriptLink is the TranscriptLinkID of the emailed link that opens the chat; "" = none.
@@ -222,7 +222,7 @@ func (c *Chat) EndTime() Time {
 	return at
 }
 
-// parties returns the accounts that receive the chat's lines.
+// parties returns the accounts that receive the chat's messages.
 func (c *Chat) parties() []string {
 	var out []string
 	if (c.State == Claimed || c.State == Closed) && c.Owner != "" {
@@ -321,7 +321,7 @@ func (c *Chat) refuseUnclaimed() *Error {
 }
 
 // emitChat emits an event about a chat to its parties, to the departments that answer it and, if
-// patron is set, to the patron. Lines of a claimed chat go only to its parties, and events of an
+// patron is set, to the patron. Messages of a claimed chat go only to its parties, and events of an
 // urgent one to its parties and the contacts.
 func (s *state) emitChat(chat *Chat, patron bool, e Event) Result {
 	e.Chat = chat.Number
@@ -384,7 +384,7 @@ func chatsIn(list ChatState, department string) Range {
 }
 
 // OpenChat opens a chat with a patron's question. If the patron already has a chat that is open or
-// ended recently, the question becomes its next line instead. The actor is the patron.
+// ended recently, the question becomes its next message instead. The actor is the patron.
 type OpenChat struct {
 	ID         string
 	Department string
@@ -514,7 +514,7 @@ func (s *state) staffOf(d *Department) staffing {
 	return departmentStaffAt(s.tx, d, s.timeoutTable(), s.now)
 }
 
-// ownStaffOf is staffOf without the department's backups.
+// ownStaffOf is staffOf without the department's fallbacks.
 func (s *state) ownStaffOf(d *Department) staffing {
 	return ownStaffAt(s.tx, d, s.timeoutTable(), s.now)
 }

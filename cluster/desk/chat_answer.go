@@ -43,9 +43,9 @@ func patronReplyAddress(src ReadTx, chat *Chat) string {
 	return ticketOf(src, chat.Number).Email // in the merge target, the patron may only be on Cc
 }
 
-// scheduleAnswerMail schedules an email with the unread lines of a patron who has left, if their address is
-// known. Each new line restarts the TimeoutMailHold delay, so that all go in one email. A patron
-// whose connection dropped gets TimeoutPatronGone to come back.
+// scheduleAnswerMail schedules an email with the unread messages of a patron who has left, if their
+// address is known. Each new message restarts the TimeoutMailHold delay, so that all go in one email.
+// A patron whose connection dropped gets TimeoutPatronGone to come back.
 func (s *state) scheduleAnswerMail(chat *Chat) Result {
 	if len(chat.Attached) > 0 || chat.Masked || hasTimer(s.tx, TimerPatronGone, chat.Number) {
 		return Result{}
@@ -78,8 +78,8 @@ func (s *state) scheduleAnswerMail(chat *Chat) Result {
 	})
 }
 
-// mailIfPatronLeft schedules an email with the staff line just posted, if the patron has left. The caller
-// stores the chat.
+// mailIfPatronLeft schedules an email with the staff message just posted, if the patron has left. The
+// caller stores the chat.
 func (s *state) mailIfPatronLeft(chat *Chat) {
 	if !hasLeft(s.tx, chat) {
 		return
@@ -90,7 +90,7 @@ func (s *state) mailIfPatronLeft(chat *Chat) {
 	}
 }
 
-// mailAnswer emails the patron's unread lines as a reply in the chat's ticket.
+// mailAnswer emails the patron's unread messages as a reply in the chat's ticket.
 func (s *state) mailAnswer(chat *Chat) Result {
 	messages := s.unreadMessages(chat)
 	t := answerTicket(s.tx, chat)
@@ -114,7 +114,7 @@ func (s *state) mailAnswer(chat *Chat) Result {
 	return result
 }
 
-// newAnswerTicket creates a chat's ticket, for emailing lines whose last author is by.
+// newAnswerTicket creates a chat's ticket, for emailing messages whose last author is by.
 func (s *state) newAnswerTicket(chat *Chat, by string) *Ticket {
 	t := s.newTicketFrom(chat, "", "", by)
 	t.Acked = true // the reply doubles as the acknowledgement
@@ -126,8 +126,8 @@ func (s *state) newAnswerTicket(chat *Chat, by string) *Ticket {
 	return t
 }
 
-// mailInNewTicket creates the chat's ticket and emails lines in it. The patron waits there if the ticket
-// replaces the chat on a list.
+// mailInNewTicket creates the chat's ticket and emails the messages in it. The patron waits there if
+// the ticket replaces the chat on a list.
 func (s *state) mailInNewTicket(chat *Chat, messages []*ChatMessage) Result {
 	by := messages[len(messages)-1].By
 	undecided := chat.Owed || chat.awaitsFollowUp() // creating the ticket resets both
@@ -139,8 +139,8 @@ func (s *state) mailInNewTicket(chat *Chat, messages []*ChatMessage) Result {
 	return s.answerWithLines(chat, t, messages, TicketEntry{interim: undecided}, true)
 }
 
-// mailInTicket emails lines in the merge root t of a chat's existing ticket. They may only announce a
-// later email, so they end no wait there.
+// mailInTicket emails chat messages in the merge root t of a chat's existing ticket. They may only
+// announce a later email, so they end no wait there.
 func (s *state) mailInTicket(chat *Chat, t *Ticket, messages []*ChatMessage) (result Result) {
 	e := TicketEntry{interim: true, Unseen: s.writtenBeforeLeaving(chat, messages)}
 	staysClosed := s.tracksDisplay(chat) && t.LeftAs == TicketClosed && t.promised()
@@ -158,8 +158,9 @@ func (s *state) mailInTicket(chat *Chat, t *Ticket, messages []*ChatMessage) (re
 	return s.answerWithLines(chat, t, messages, e, !keptOpen)
 }
 
-// answerWithLines is sendMessages for lines that count as a reply in the ticket. An unassigned ticket is
-// assigned to the author of the last line. If setPending is true, it then waits for the patron.
+// answerWithLines is sendMessages for messages that count as a reply in the ticket. An unassigned
+// ticket is assigned to the author of the last message. If setPending is true, it then waits for the
+// patron.
 func (s *state) answerWithLines(chat *Chat, t *Ticket, messages []*ChatMessage, e TicketEntry, setPending bool) Result {
 	by := messages[len(messages)-1].By
 	if t.Assignee == "" && s.mayKeepTicket(by, t) && !t.StaysOpenAfterReply(by) {
@@ -174,7 +175,8 @@ func (s *state) answerWithLines(chat *Chat, t *Ticket, messages []*ChatMessage, 
 	return s.sendMessages(chat, t, messages, e)
 }
 
-// sendMessages completes e as the entry that shows lines, adds it to the chat's ticket and emails it.
+// sendMessages completes e as the entry that shows the chat messages, adds it to the chat's ticket and
+// emails it.
 func (s *state) sendMessages(chat *Chat, t *Ticket, messages []*ChatMessage, e TicketEntry) Result {
 	last := messages[len(messages)-1]
 	e.By = last.By
@@ -182,7 +184,7 @@ func (s *state) sendMessages(chat *Chat, t *Ticket, messages []*ChatMessage, e T
 	e.Holding = last.Holding
 	e.interim = e.interim || last.Holding
 	e.LateAnswer = s.hasLateAnswer(chat, messages)
-	if chat.NoStore { // the lines will be deleted
+	if chat.NoStore { // the messages will be deleted
 		e.Text = bodyOf(messages)
 	}
 
@@ -198,10 +200,10 @@ func (s *state) sendMessages(chat *Chat, t *Ticket, messages []*ChatMessage, e T
 	return result
 }
 
-// undoHeldAnswer withdraws the actor's lines to a patron who has left, if they have not been
-// emailed yet. They become the actor's HeldText, which can still be sent. Lines that have reached the
-// patron's browser are withdrawn only if there are no others. It returns false if there is nothing to
-// withdraw.
+// undoHeldAnswer withdraws the actor's messages to a patron who has left, if they have not been
+// emailed yet. They become the actor's HeldText, which can still be sent. Messages that have reached
+// the patron's browser are withdrawn only if there are no others. It returns false if there is nothing
+// to withdraw.
 func (s *state) undoHeldAnswer(chat *Chat) (Result, bool) {
 	if !hasTimer(s.tx, TimerAnswer, chat.Number) {
 		return Result{}, false
@@ -236,13 +238,13 @@ func (s *state) undoHeldAnswer(chat *Chat) (Result, bool) {
 	if len(own) == len(all) {
 		s.stopTimers(chat.Number, TimerAnswer)
 	}
-	if chat.State == Closed && chat.FollowUp == "" { // the patron's line may now be unanswered again
+	if chat.State == Closed && chat.FollowUp == "" { // the patron's message may now be unanswered again
 		s.markWaitMoved(chat)
 	}
 	return result.and(s.emitTo(me, Event{Kind: TextHeld, Chat: chat.Number, Staff: me, Value: undoAnswer})), true
 }
 
-// textOf joins the texts of lines with newlines.
+// textOf joins the texts of messages with newlines.
 func textOf(messages []*ChatMessage) string {
 	texts := make([]string, len(messages))
 	for i, m := range messages {
@@ -267,7 +269,7 @@ func (r Reader) RepliesByMail(number uint64) (left bool, to string, until Time, 
 	return true, patronReplyAddress(r.src, chat), until, nil
 }
 
-// MailedTo maps the number of each emailed line of a chat to its recipients. An email counts as
+// MailedTo maps the number of each emailed message of a chat to its recipients. An email counts as
 // sent once its text is final, unless it was cancelled or failed.
 func (r Reader) MailedTo(chat uint64) (map[uint64][]string, error) {
 	if _, lines, err := r.chat(chat); !lines {

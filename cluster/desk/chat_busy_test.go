@@ -11,8 +11,8 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// Whether a department is staffed is asked with every new chat. That reads no more records when its
-// staff have many chats.
+// Every new chat checks whether its department is staffed. The number of records read must not grow
+// with the number of chats that staff have.
 func TestOpeningAChatReadsNoOtherChats(t *testing.T) {
 	m := desktest.NewMemory()
 	for _, env := range desktest.CurrentLibraryLog() {

@@ -4,7 +4,7 @@ package desk
 
 // CloseChat ends a chat. The chat needs a tag, from this command or an earlier one, unless its
 // department allows untagged chats. For a chat that the actor has to wrap up, it records that the
-// question was answered, and the reply's Value is ResultWrapUp.
+// question was answered, and the result's Value is ResultWrapUp.
 type CloseChat struct {
 	Chat uint64
 	Tags []string
@@ -13,7 +13,7 @@ type CloseChat struct {
 	SeenMessage uint64
 	Force       bool // close despite SeenMessage and Typing
 
-	// Fields holds the closing fields. A missing required field, or a value that is not one of the
+	// Fields holds the custom fields. A missing required field, or a value that is not one of the
 	// choices, fails with Invalid (Field "field.NAME").
 	Fields []FieldValue
 	// Typing means that the patron was just typing. The command then fails with NewerMessage (Field
@@ -108,7 +108,7 @@ func (s *state) endChat(chat *Chat, to ChatState, by string) {
 	put(s, chat)
 }
 
-// lineNumber returns the number of the line with a seq. It searches backwards from the newest.
+// lineNumber returns the number of the message with a seq. It searches backwards from the newest.
 func (s *state) lineNumber(chat *Chat, seq uint64) uint64 {
 	r := Range{Prefix: string(key("").num(chat.Number)), Limit: 50, Desc: true}
 	for _, m := range find[ChatMessage](s, r) {
@@ -123,7 +123,7 @@ func (s *state) lineNumber(chat *Chat, seq uint64) uint64 {
 // sites forget it too. It changes neither the chat's state nor its retention.
 //
 // A page that still holds the chat no longer speaks for the patron: it cannot attach, and its receipts
-// for later lines are ignored, so those lines are emailed.
+// for later messages are ignored, so those messages are emailed.
 type ClearChat struct{ Chat uint64 }
 
 func (x *ClearChat) apply(s *state) (Result, error) {
@@ -143,7 +143,7 @@ func (x *ClearChat) apply(s *state) (Result, error) {
 func (c *Chat) Cleared() bool { return c.ClearedSeq != 0 }
 
 // receivable limits seq to what can have reached the patron in the widget. Receipts are committed
-// late, so one for an earlier line can follow ClearChat.
+// late, so one for an earlier message can follow ClearChat.
 func (c *Chat) receivable(seq uint64) uint64 {
 	if c.Cleared() {
 		return min(seq, c.ClearedSeq)

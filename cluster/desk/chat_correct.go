@@ -8,11 +8,11 @@ import (
 	"time"
 )
 
-// Corrected is the Value of a ChatMessageRedacted event when the line's author corrected it.
+// Corrected is the Value of a ChatMessageRedacted event when the message's author corrected it.
 const Corrected = "corrected"
 
-// CorrectChatMessage replaces the text of a line to the patron. Only its author can do that, and only
-// while they may write in the chat.
+// CorrectChatMessage replaces the text of a message to the patron. Only its author can do that, and
+// only while they may write in the chat.
 type CorrectChatMessage struct {
 	Chat          uint64
 	MessageNumber uint64

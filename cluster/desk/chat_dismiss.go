@@ -34,7 +34,7 @@ func (x *DismissChat) apply(s *state) (Result, error) {
 	return result.and(s.emitChat(chat, false, Event{Kind: ChatDismissed, Staff: me})), nil
 }
 
-// ResultDismiss is the Value of a reply if UndoChat returned a chat to the missed list.
+// ResultDismiss is the Value of a result if UndoChat returned a chat to the missed list.
 const ResultDismiss = "dismiss"
 
 // staysDismissed reports whether a dismissed chat has not been continued, masked or banned since.

@@ -4,7 +4,7 @@ package desk
 
 import "slices"
 
-// FieldValue is a named value, such as that of a closing field.
+// FieldValue is a named value, such as that of a custom field.
 type FieldValue struct {
 	Name  string
 	Value string `text:"words"`
@@ -156,7 +156,7 @@ func (x *SetTicketFields) apply(s *state) (Result, error) {
 	return s.saveTicket(t, ValueTags, ""), nil
 }
 
-// checkRequired returns a refusal if a chat lacks a required closing field.
+// checkRequired returns a refusal if a chat lacks a required custom field.
 func checkRequired(d *Department, chat *Chat) error {
 	if d == nil {
 		return nil

@@ -7,10 +7,10 @@ import (
 	"strings"
 )
 
-// HeldText is a message that was not delivered, for example because it looked like a mistyped
-// command. Its author can still send it. Each account has at most one current text per chat. The
-// author's next line, held text or DisplaceHeld displaces it. Displaced texts are numbered and can be
-// sent only by number, so that a request to send the current one never sends an abandoned one.
+// HeldText is a message that was not delivered, for example because it looked like a mistyped command.
+// Its author can still send it. Each account has at most one current text per chat. The author's next
+// message, held text or DisplaceHeld displaces it. Displaced texts are numbered and can be sent only
+// by number, so that a request to send the current one never sends an abandoned one.
 type HeldText struct {
 	Account string `departure:"own"`
 	Chat    uint64
@@ -86,7 +86,7 @@ func (s *state) displaceHeld(next *HeldText) {
 	put(s, &earlier)
 }
 
-// displaceHeldByMessage leaves the author of a new staff line without a current held text.
+// displaceHeldByMessage leaves the author of a new staff message without a current held text.
 func (s *state) displaceHeldByMessage(m *ChatMessage) {
 	if m.From != FromStaff {
 		return

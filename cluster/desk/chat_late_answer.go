@@ -7,11 +7,11 @@ import (
 	"time"
 )
 
-// A late answer is one that staff write after a chat's patron has left, and that is emailed: a line of the
-// chat, or a reply in its ticket. The patron can reply to the email, so the chat need not join the missed
-// list if its owner never wraps it up.
+// A late answer is one that staff write after a chat's patron has left, and that is emailed: a message
+// of the chat, or a reply in its ticket. The patron can reply to the email, so the chat need not join
+// the missed list if its owner never wraps it up.
 
-// hasLateAnswer reports whether one of a chat's unread lines is an answer written after the patron left.
+// hasLateAnswer reports whether one of a chat's unread messages is an answer written after the patron left.
 func (s *state) hasLateAnswer(chat *Chat, unread []*ChatMessage) bool {
 	return s.has(featureLateAnswers) && slices.ContainsFunc(unread, func(m *ChatMessage) bool {
 		afterLeaving := m.At > chat.Detached || (chat.Left() && m.Seq > chat.LeftSeq)
@@ -32,14 +32,14 @@ func (s *state) markLateAnswer(t *Ticket, e *TicketEntry) {
 // isNewReply reports whether e is a reply that a staff member has just written in a ticket.
 func (s *state) isNewReply(e *TicketEntry) bool { return e.At == s.now && e.isOwnReply() }
 
-// isOwnReply reports whether a staff member wrote e as a reply in a ticket. Copies and emailed chat lines
-// do not count.
+// isOwnReply reports whether a staff member wrote e as a reply in a ticket. Copies and emailed chat
+// messages do not count.
 func (e *TicketEntry) isOwnReply() bool {
 	return e.By != "" && e.Ref == 0 && e.CopyOf == (EntryRef{}) && len(e.answerRecipients()) > 0
 }
 
-// lateAnswer returns the late answer to the patron's last line. It returns nil if there is none, or if a
-// holding reply has followed it.
+// lateAnswer returns the late answer to the patron's last message. It returns nil if there is none, or
+// if a holding reply has followed it.
 func (s *state) lateAnswer(chat *Chat) *TicketEntry {
 	own := ticketOf(s.tx, chat.Number)
 	if !s.has(featureLateAnswers) || own == nil {

@@ -2,7 +2,7 @@
 
 package desk
 
-// From identifies the side that wrote a line.
+// From identifies the side that wrote a message.
 type From string
 
 // The sides of a chat.
@@ -12,24 +12,25 @@ const (
 	FromSystem From = "system"
 )
 
-// ChatMessageKind is the type of a line.
+// ChatMessageKind is the type of a message.
 type ChatMessageKind string
 
-// The kinds of line.
+// The kinds of message.
 const (
 	TextMessage ChatMessageKind = "text"
 	NoteMessage ChatMessageKind = "note" // staff only, never shown to patrons
 	FileMessage ChatMessageKind = "file" // a file; Text is its name, Reader.ChatMessageFile has the rest
 )
 
-// ChatMessage is an entry of a chat. Lines are numbered 1 to n within their chat, including notes.
+// ChatMessage is one message, note or file in a chat. Messages are numbered 1 to n within their chat,
+// including notes.
 type ChatMessage struct {
 	Chat   uint64
 	Number uint64
 	Seq    uint64 // seq of its ChatMessagePosted event
 	At     Time
 	From   From
-	By     string `departure:"history"` // account, for staff lines
+	By     string `departure:"history"` // account, for staff messages
 	Kind   ChatMessageKind
 	ID     string // client-generated ID
 	Text   string `text:"words"`
@@ -47,8 +48,8 @@ func (m *ChatMessage) table() Table        { return "line" }
 func (m *ChatMessage) key() key            { return chatMessageKey(m.Chat, m.Number) }
 func chatMessageKey(chat, line uint64) key { return key("").num(chat).num(line) }
 
-// addChatMessage appends a line to a chat and emits ChatMessagePosted. It masks card numbers; the reply's Value
-// is "masked" then. The caller stores the chat.
+// addChatMessage appends a message to a chat and emits ChatMessagePosted. It masks card numbers; the
+// result's Value is "masked" then. The caller stores the chat.
 func (s *state) addChatMessage(chat *Chat, m ChatMessage) Result {
 	chat.MessageCount++
 	m.Chat = chat.Number
@@ -101,15 +102,15 @@ func (s *state) addChatMessage(chat *Chat, m ChatMessage) Result {
 	return result
 }
 
-// PostChatMessage adds a line to a chat: a patron's, a line by staff who own or have joined the chat, or a
-// staff note.
+// PostChatMessage adds a message to a chat: a patron's, one by staff who own or have joined the chat,
+// or a staff note.
 type PostChatMessage struct {
 	Chat uint64
 	ID   string // client-generated ID; may be empty for staff
 	Kind ChatMessageKind
 	Text string
-	// Resend is a hash of id, addressee and body that the XMPP front end sets for lines with an id.
-	// If the same account posted a line with the same Resend in a session that has ended, this is a
+	// Resend is a hash of id, addressee and body that the XMPP front end sets for messages with an id.
+	// If the same account posted a message with the same Resend in a session that has ended, this is a
 	// repeat (XEP-0198).
 	Resend string
 
@@ -171,12 +172,12 @@ func (s *state) addStaffChatMessage(x *PostChatMessage) (Result, error) {
 	return result, nil
 }
 
-// addPatronText adds a text line from the patron.
+// addPatronText adds a text message from the patron.
 func (s *state) addPatronText(chat *Chat, id, text string) (Result, error) {
 	return s.addPatronMessage(chat, ChatMessage{Kind: TextMessage, ID: id, Text: text})
 }
 
-// addPatronMessage adds a line by the patron. It reopens a chat that was missed or closed recently.
+// addPatronMessage adds a message by the patron. It reopens a chat that was missed or closed recently.
 func (s *state) addPatronMessage(chat *Chat, m ChatMessage) (Result, error) {
 	if chat.State == Closed {
 		window := s.timeout(TimeoutReopen)
@@ -234,7 +235,7 @@ func (s *state) reopenChat(chat *Chat) Result {
 	return result
 }
 
-// resend remembers a line by its content, so that a client that repeats it after a broken
+// resend remembers a message by its content, so that a client that repeats it after a broken
 // connection doesn't post it twice.
 type resend struct {
 	Account string `departure:"own"`
@@ -256,7 +257,7 @@ func checkIDs(id, resend string) error {
 	return firstError(checkShort(id, FieldID, 256), checkShort(resend, "resend", 64))
 }
 
-// resentReply returns the reply to the same line if it was posted in a session that has ended.
+// resentReply returns the result of the same message if it was posted in a session that has ended.
 func (s *state) resentReply(hash string) (Result, bool) {
 	if hash == "" {
 		return Result{}, false

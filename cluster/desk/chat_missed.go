@@ -208,8 +208,8 @@ func (t *Ticket) FromMissedChat() bool {
 	return t.Missed || (t.Chat != 0 && t.By == "") // Missed is unset before level 6
 }
 
-// Question returns the line that started the patron's wait: the first line, or the first after the
-// last reply. It returns nil if that line was deleted or the actor may not read it.
+// Question returns the message that started the patron's wait: the first message, or the first after
+// the last reply. It returns nil if that message was deleted or the actor may not read it.
 func (r Reader) Question(chat *Chat) *ChatMessage {
 	if _, lines := r.access(chat); !lines {
 		return nil

@@ -12,8 +12,8 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// The indexes find each claimed chat once that somebody owns, has joined, watches or is offered,
-// and no other.
+// The indexes list each claimed chat that an account owns, has joined, watches or is offered exactly
+// once, and no other chat.
 func TestChatParticipantIndexes(t *testing.T) {
 	staff := []string{"ana", "ben", "dora"}
 	watched := 0

@@ -8,8 +8,8 @@ import (
 )
 
 // AttachPatron records that the patron is connected to a node, or polled it recently. Front ends
-// propose it only when that changes. If the patron has ended or cleared the chat, it is refused as
-// Over (Field "left"): a page that still shows the chat doesn't mean that they are back.
+// propose it only when that changes. If the patron has ended or cleared the chat, it is refused with
+// Ended (Field "left"): a page that still shows the chat doesn't mean that they are back.
 type AttachPatron struct {
 	Chat uint64
 	Node string
@@ -47,7 +47,7 @@ func (s *state) attach(chat *Chat, node string) Result {
 	chat.Attached = unique(append(chat.Attached, node))
 	chat.Detached = 0
 	s.markReached(chat)
-	s.stopTimers(chat.Number, TimerPatronGone, TimerAnswer) // the widget delivers the unread lines instead
+	s.stopTimers(chat.Number, TimerPatronGone, TimerAnswer) // the widget delivers the unread messages instead
 	put(s, chat)
 	if connections > 0 {
 		return Result{}
@@ -222,7 +222,7 @@ func (x *SetContact) apply(s *state) (Result, error) {
 	return result, nil
 }
 
-// MarkSeen records the seq up to which the widget has received lines or, with Shown, displayed
+// MarkSeen records the seq up to which the widget has received messages or, with Shown, displayed
 // them.
 type MarkSeen struct {
 	Chat  uint64

@@ -22,8 +22,8 @@ const practiceTimeout = 10 * time.Minute
 func (c *Chat) Practice() bool { return c.Department == PracticeDepartment }
 
 // StartPractice opens a practice chat with a simulated patron. It rings only for the actor, is
-// excluded from statistics, and its lines are deleted half an hour after it ends. If the actor
-// already has an open practice chat, the reply returns that one.
+// excluded from statistics, and its messages are deleted half an hour after it ends. If the actor
+// already has an open practice chat, the result names that one.
 type StartPractice struct{ Name, Question string }
 
 func (x *StartPractice) apply(s *state) (Result, error) {
@@ -61,8 +61,8 @@ func (x *StartPractice) apply(s *state) (Result, error) {
 	return result, nil
 }
 
-// closingRules returns the department whose tags and closing fields apply to a chat, or nil. A
-// practice chat uses those of the practising person's department.
+// closingRules returns the department whose tags and custom fields apply to a chat, or nil. A practice
+// chat uses those of the practising person's department.
 func (s *state) closingRules(chat *Chat) *Department {
 	if !chat.Practice() {
 		return get[Department](s, departmentKey(chat.Department))
@@ -72,7 +72,7 @@ func (s *state) closingRules(chat *Chat) *Department {
 }
 
 // practiceDepartment returns the synthetic department for who's practice chats, with the tags and
-// closing fields of their first department.
+// custom fields of their first department.
 func practiceDepartment(src ReadTx, who AccessSubject) *Department {
 	d := &Department{ID: PracticeDepartment, Name: PracticeDepartment}
 	if len(who.Departments) == 0 {

@@ -128,7 +128,7 @@ func (m *ChatMessage) dropAnswers() {
 	m.Answers = AnswerSpan{}
 }
 
-// dropAnswers also gives an entry that refers to chat lines its own copy of their text.
+// dropAnswers also gives an entry that refers to chat messages its own copy of their text.
 func (e *TicketEntry) dropAnswers(src ReadTx) {
 	e.Text = e.Body()
 	e.Answers = AnswerSpan{}

@@ -42,7 +42,7 @@ func (m *ChatMessage) hasExcerpt(text string) bool {
 	return start != "" && (text == whole || (shortened && strings.HasPrefix(whole, start)))
 }
 
-// redactQuotations removes the quotation of a patron's line from the replies to it.
+// redactQuotations removes the quotation of a patron's message from the replies to it.
 func (s *state) redactQuotations(chat *Chat, quoted *ChatMessage) {
 	if quoted.From != FromPatron {
 		return

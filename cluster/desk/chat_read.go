@@ -24,7 +24,7 @@ func (r Reader) readable(chat *Chat) bool {
 	return ok
 }
 
-// access is like readable, but also reports whether the actor may read the chat's lines.
+// access is like readable, but also reports whether the actor may read the chat's messages.
 func (r Reader) access(chat *Chat) (ok, lines bool) {
 	var d *Department // access depends on it only for staff
 	if r.who.Kind == StaffKind {
@@ -58,7 +58,7 @@ func (r Reader) Chat(number uint64) (*Chat, error) {
 	return chat, err
 }
 
-// chat is like Chat, but also reports whether the actor may read its lines and files.
+// chat is like Chat, but also reports whether the actor may read its messages and files.
 func (r Reader) chat(number uint64) (chat *Chat, lines bool, err error) {
 	chat, err = readOne[Chat](r, chatKey(number), FieldChat)
 	if err != nil {
@@ -137,13 +137,13 @@ func (r Reader) ChatPage(f ChatFilter, p PageRequest) Page[*Chat] {
 	return l.page(r.src, p)
 }
 
-// ChatMessage returns a line. Patrons can't read notes.
+// ChatMessage returns a message. Patrons can't read notes.
 func (r Reader) ChatMessage(chat, line uint64) (*ChatMessage, error) {
 	_, m, err := r.ChatAndMessage(chat, line)
 	return m, err
 }
 
-// ChatAndMessage returns a line and its chat, which the permission check loads anyway.
+// ChatAndMessage returns a message and its chat, which the permission check loads anyway.
 func (r Reader) ChatAndMessage(chat, line uint64) (*Chat, *ChatMessage, error) {
 	c, lines, err := r.chat(chat)
 	if !lines {
@@ -165,7 +165,7 @@ func (r Reader) OwnChat() *Chat {
 	return lastChatOf(r.src, r.who.ID)
 }
 
-// ChatMessages returns the lines of a chat after a line, at most limit (0 = all). Patrons don't get notes.
+// ChatMessages returns the messages of a chat after a message, at most limit (0 = all). Patrons don't get notes.
 func (r Reader) ChatMessages(chat, after uint64, limit int) ([]*ChatMessage, error) {
 	if _, lines, err := r.chat(chat); !lines {
 		return nil, err

@@ -8,16 +8,16 @@ import (
 	"refdesk/cluster/desk/internal/mask"
 )
 
-// RedactChatMessage permanently removes a line, or a word wherever it occurs in the chat's lines, file
-// names and free-text fields. Exactly one of Line and Word is set. A removed line takes its file
-// with it, and so does a word that is the file's whole name. The same text is removed from the chat's
-// ticket. A word that doesn't occur is NotFound (Field "word").
+// RedactChatMessage permanently removes a message, or a word wherever it occurs in the chat's
+// messages, file names and free-text fields. Exactly one of MessageNumber and Word is set. A removed
+// message takes its file with it, and so does a word that is the file's whole name. The same text is
+// removed from the chat's ticket. A word that doesn't occur is NotFound (Field "word").
 type RedactChatMessage struct {
 	Chat          uint64
 	MessageNumber uint64
 	Word          string
 
-	// Retracted means that an XMPP client retracted the line and already hides it. The event then
+	// Retracted means that an XMPP client retracted the message and already hides it. The event then
 	// names that client's session.
 	Retracted bool `since:"5"`
 
@@ -104,7 +104,7 @@ func (x *RedactChatMessage) redactIn(s *state, chat *Chat) (Result, error) {
 	return result, nil
 }
 
-// Redacted reports whether a word was removed from the patron's name or comment. Lines have a field
+// Redacted reports whether a word was removed from the patron's name or comment. Messages have a field
 // of their own for this.
 func (c *Chat) Redacted() bool { return strings.Contains(c.Name+c.Comment, redactedMask) }
 
@@ -123,7 +123,7 @@ func (s *state) redactFields(in record, department string, values []FieldValue, 
 	return found
 }
 
-// redactFile renames the file of a line, or removes it if nothing is left of the name.
+// redactFile renames the file of a message, or removes it if nothing is left of the name.
 func (s *state) redactFile(m *ChatMessage, name string) {
 	if m.Kind != FileMessage {
 		return
@@ -145,8 +145,8 @@ func (s *state) redactFile(m *ChatMessage, name string) {
 	}
 }
 
-// redact replaces the text of a line and emits ChatMessageRedacted, to the patron too unless the line is a
-// note.
+// redact replaces the text of a message and emits ChatMessageRedacted, to the patron too unless the
+// message is a note.
 func (s *state) redact(chat *Chat, m *ChatMessage, text string) Result {
 	if m.Text == text {
 		return Result{}
@@ -163,10 +163,10 @@ func (s *state) redact(chat *Chat, m *ChatMessage, text string) Result {
 	return s.emitChat(chat, m.Kind != NoteMessage, e)
 }
 
-// Removed reports whether the whole line was removed.
+// Removed reports whether the whole message was removed.
 func (m *ChatMessage) Removed() bool { return m.Redacted && m.Text == redactedMask }
 
-// Removable reports whether a line is a message or a file that has not been removed.
+// Removable reports whether a message is a text or a file that has not been removed.
 func (r Reader) Removable(m *ChatMessage) bool {
 	hasText := !m.Removed() && m.Text != erasedMask
 	return m.From != FromSystem && (hasText || r.chatMessageFile(m) != nil)

@@ -9,8 +9,8 @@ import (
 )
 
 // ringStep is an escalation step of a waiting chat. A chat first rings for the free staff on duty,
-// then for them again, then for the backups too. At the deadline it raises an alert and rings for
-// everyone on shift, even if away, busy or at their limit. It never rings for staff who are !off,
+// then for them again, then for the fallback staff too. At the deadline it raises an alert and rings
+// for everyone on shift, even if away, busy or at their limit. It never rings for staff who are !off,
 // have declined, or are in an urgent chat. Escalation pauses while the patron is disconnected or a
 // colleague has promised to claim the chat. After the last step, free staff get reminders.
 type ringStep uint8
@@ -165,8 +165,9 @@ func (s *state) escalate(chat *Chat) (result Result) {
 	return result
 }
 
-// remind rings the free staff and backups again after the escalation has ended. Reminders stop in an
-// unattended chat, whose escalation restarts when staff return, unless it still rings for unresponsive staff.
+// remind rings the free staff and fallbacks again after the escalation has ended. Reminders stop in an
+// unattended chat, whose escalation restarts when staff return, unless it still rings for unresponsive
+// staff.
 func (s *state) remind(chat *Chat, d *Department) Result {
 	if chat.Practice() {
 		return Result{}
@@ -197,8 +198,8 @@ func (c *Chat) withoutDeclined(accounts []string) []string {
 	return slices.DeleteFunc(slices.Clone(accounts), func(a string) bool { return slices.Contains(c.Declined, a) })
 }
 
-// ringAccounts rings the accounts that haven't declined. If there are none, or no client
-// acknowledges the ring, the backups are rung early.
+// ringAccounts rings the accounts that haven't declined. If there are none, or no client acknowledges
+// the ring, the fallbacks are rung early.
 func (s *state) ringAccounts(chat *Chat, accounts []string) Result {
 	to := unique(chat.withoutDeclined(accounts))
 	chat.Rings++
@@ -214,7 +215,7 @@ func (s *state) ringAccounts(chat *Chat, accounts []string) Result {
 	return result
 }
 
-// ringFallbacks rings the backups that haven't been rung yet.
+// ringFallbacks rings the fallbacks that haven't been rung yet.
 func (s *state) ringFallbacks(chat *Chat) Result {
 	if s.ringableDepartment(chat) == nil {
 		return Result{}
@@ -226,8 +227,8 @@ func (s *state) ringFallbacks(chat *Chat) Result {
 	return s.ringAccounts(chat, next)
 }
 
-// ringUnacknowledged handles the ring acknowledgement timeout. If no client has acknowledged, it
-// rings the backups.
+// ringUnacknowledged handles the ring acknowledgement timeout. If no client has acknowledged, it rings
+// the fallbacks.
 func (s *state) ringUnacknowledged(chat *Chat) Result {
 	if len(chat.RingAcked) > 0 {
 		return Result{}
@@ -240,9 +241,9 @@ func (c *Chat) hasRungFor(account string) bool {
 	return slices.Contains(c.Rung, account) || slices.Contains(c.Declined, account)
 }
 
-// backupLists returns the backups of a chat's department and those of its library group, in the
+// backupLists returns the fallbacks of a chat's department and those of its library group, in the
 // format of Department.Fallbacks. While the chat is with a partner, its own department counts as a
-// backup.
+// fallback.
 func (s *state) backupLists(chat *Chat) (own, group []string) {
 	if d := get[Department](s, departmentKey(chat.Department)); d != nil {
 		own = d.Fallbacks
@@ -253,14 +254,14 @@ func (s *state) backupLists(chat *Chat) (own, group []string) {
 	return own, groupOf(s.tx, chat.Department)
 }
 
-// fallbacks returns the free accounts among all backups of a chat.
+// fallbacks returns the free accounts among all fallbacks of a chat.
 func (s *state) fallbacks(chat *Chat) []string {
 	own, group := s.backupLists(chat)
 	return s.freeAmong(slices.Concat(own, group))
 }
 
-// nextFallbacks is like backups, but includes only one department of the group: the first with a free
-// account that has not been rung.
+// nextFallbacks is like fallbacks, but includes only one department of the group: the first with a
+// free account that has not been rung.
 func (s *state) nextFallbacks(chat *Chat) []string {
 	own, group := s.backupLists(chat)
 	for _, b := range group {
@@ -271,7 +272,7 @@ func (s *state) nextFallbacks(chat *Chat) []string {
 	return s.freeAmong(own)
 }
 
-// freeAmong expands a list of backups into the accounts that are free.
+// freeAmong expands a list of fallbacks into the accounts that are free.
 func (s *state) freeAmong(backups []string) []string {
 	var out []string
 	for _, b := range backups {
@@ -318,8 +319,8 @@ func (s *state) ringWaitingChats(account string, onlyNew bool) (result Result) {
 	return result
 }
 
-// ringsFallbacks reports whether a library's waiting chat should ring for backups who become free: it
-// has reached stepFallback, or none of d's staff are free.
+// ringsFallbacks reports whether a library's waiting chat should ring for fallbacks who become free:
+// it has reached stepFallback, or none of d's staff are free.
 func (s *state) ringsFallbacks(chat *Chat, d *Department) bool {
 	if libraryOf(s.tx, chat.Department) == nil {
 		return false
@@ -328,7 +329,7 @@ func (s *state) ringsFallbacks(chat *Chat, d *Department) bool {
 	return chat.Step > uint64(backupStep) || len(s.staffOf(d).free) == 0
 }
 
-// rungFallbacks returns the rung accounts from outside the chat's answering departments: backups, or
+// rungFallbacks returns the rung accounts from outside the chat's answering departments: fallbacks, or
 // the target of a handover. Events about the chat must name them explicitly.
 func (s *state) rungFallbacks(chat *Chat) []string {
 	d := get[Department](s, departmentKey(chat.Department))
@@ -374,7 +375,7 @@ func (x *RingReceived) apply(s *state) (Result, error) {
 }
 
 // DeclineRing declines a waiting chat, which doesn't ring for the actor again. If all rung accounts
-// have declined, the backups are rung at once.
+// have declined, the fallbacks are rung at once.
 type DeclineRing struct{ Chat uint64 }
 
 func (x *DeclineRing) apply(s *state) (Result, error) {

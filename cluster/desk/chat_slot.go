@@ -14,8 +14,8 @@ const (
 	maxSlotUses   = 500              // history entries per account
 )
 
-// ChatSlots holds a staff member's chat slots: a few fixed JIDs that successive chats reuse,
-// instead of one JID per chat.
+// ChatSlots holds a staff member's slots: a few fixed JIDs that successive chats reuse, instead of one
+// JID per chat.
 type ChatSlots struct {
 	Account string    `departure:"own"`
 	On      bool      // newly claimed chats get a slot
@@ -197,9 +197,9 @@ func (r Reader) ChatSlots() *ChatSlots { return load[ChatSlots](r.src, staffKey(
 // clients, such as Converse.js, hide messages from unknown JIDs. The slots send their subscription
 // requests one at a time, since a server may drop simultaneous ones.
 
-// EnableSlots enables chat slots for an account that was just linked to the library's XMPP server.
-// It does nothing if the account has already chosen a mode or has a client connected to the
-// built-in server. The reply's Value is "lines" if slots are enabled.
+// EnableSlots enables chat slots for an account that was just linked to the library's XMPP server. It
+// does nothing if the account has already chosen a mode or has a client connected to the built-in
+// server. The result's Value is "lines" if slots are enabled.
 type EnableSlots struct {
 	Account string
 	Session string // the account's session on the library's server, if any

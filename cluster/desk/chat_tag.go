@@ -7,9 +7,9 @@ import "slices"
 // MaxTags is how many tags a chat can have.
 const MaxTags = 20
 
-// TagChat adds tags to an open or closed chat, and sets closing fields. If its department lists its
-// tags, only those are allowed. Tagging a chat that the actor has to wrap up marks it as answered,
-// and the reply's Value is then ResultWrapUp.
+// TagChat adds tags to an open or closed chat, and sets custom fields. If its department lists its
+// tags, only those are allowed. Tagging a chat that the actor has to wrap up marks it as answered, and
+// the result's Value is then ResultWrapUp.
 type TagChat struct {
 	Chat   uint64
 	Tags   []string

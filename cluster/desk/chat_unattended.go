@@ -84,8 +84,8 @@ func (s *state) promiseHolderPresent(account string) bool {
 	return account != "" && (loadDuty(s.tx, account).State != DutyGone || s.inGracePeriod(account))
 }
 
-// staffed reports whether any staff are on duty in d, where the chat rings first, or among the
-// chat's backups.
+// staffed reports whether any staff are on duty in d, where the chat rings first, or among the chat's
+// fallbacks.
 func (s *state) staffed(chat *Chat, d *Department) bool {
 	if len(s.ownStaffOf(d).onShift) > 0 || len(s.fallbacks(chat)) > 0 {
 		return true

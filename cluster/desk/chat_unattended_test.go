@@ -11,8 +11,8 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// Ana alone is on duty when a patron begins to wait. The patron is told that nobody is, or that
-// somebody is again, with the step that makes it so.
+// Only Ana is on duty when a patron begins to wait. The step that makes the chat unattended, or
+// attended again, also notifies the patron.
 func TestUnattendedChats(t *testing.T) {
 	type step func(*testing.T, *desktest.Store)
 	as := func(account string, c desk.Command) step {

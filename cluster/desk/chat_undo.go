@@ -48,9 +48,9 @@ func (r Reader) UndoDeadline(chat *Chat) Time {
 }
 
 // UndoChat undoes the actor's last tag, release, close or dismissal of a chat, or withdraws what they
-// wrote to a patron who has left as long as the mail is held. The reply's Value says which: "tag",
-// "release", "close", "wrap-up", "dismiss" or "answer". A release can't be undone once a colleague
-// has claimed the chat. Colleagues can undo a dismissal too.
+// wrote to a patron who has left as long as the mail is held. The result's Value says which: "tag",
+// "release", "close", "wrap-up", "dismiss" or "answer". A release can't be undone once a colleague has
+// claimed the chat. Colleagues can undo a dismissal too.
 type UndoChat struct{ Chat uint64 }
 
 func (x *UndoChat) apply(s *state) (Result, error) {

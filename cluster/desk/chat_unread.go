@@ -4,19 +4,19 @@ package desk
 
 import "slices"
 
-// This file decides which staff lines a patron has missed; chat_answer.go emails them. A line is
-// undelivered until the patron's browser acknowledges it (Chat.Received), and unseen until an open panel
-// on a visible page has displayed it (Chat.Shown). Writing or ending the chat counts as having seen
-// everything earlier.
+// This file decides which staff messages a patron has missed; chat_answer.go emails them. A message is
+// undelivered until the patron's browser acknowledges it (Chat.Received), and unseen until an open
+// panel on a visible page has displayed it (Chat.Shown). Writing or ending the chat counts as having
+// seen everything earlier.
 
-// maxUnread is how many of a chat's newest lines are searched for unread ones.
+// maxUnread is how many of a chat's newest messages are searched for unread ones.
 const maxUnread = 200
 
-// MailsUnseenMessages reports whether the desk's feature level emails lines that were delivered but not seen.
+// MailsUnseenMessages reports whether the desk's feature level emails messages that were delivered but not seen.
 func (r Reader) MailsUnseenMessages() bool { return featureUnseenLines.enabledAt(FeatureLevel(r.src)) }
 
 // tracksDisplay reports whether the desk knows what a chat's patron has seen. The widget reports the
-// question as displayed, but an API client may never report any line.
+// question as displayed, but an API client may never report any message.
 func (s *state) tracksDisplay(chat *Chat) bool { return s.has(featureUnseenLines) && chat.Shown != 0 }
 
 // isBanned reports whether a chat ended with a ban, after which nothing is emailed from it.
@@ -24,8 +24,8 @@ func (s *state) isBanned(chat *Chat) bool {
 	return chat.CloseReason == EndedBanned && s.has(featureUnseenLines)
 }
 
-// unreadMessages returns the staff lines that are to be emailed if the patron does not return, oldest first.
-// A client that never acknowledges lines is assumed to have them once it has polled.
+// unreadMessages returns the staff messages that are to be emailed if the patron does not return,
+// oldest first. A client that never acknowledges messages is assumed to have them once it has polled.
 func (s *state) unreadMessages(chat *Chat) []*ChatMessage {
 	if s.isBanned(chat) {
 		return nil
@@ -53,14 +53,14 @@ func (s *state) unreadMessages(chat *Chat) []*ChatMessage {
 	return out
 }
 
-// isForPatron reports whether staff sent the line to the patron, and have not withdrawn it.
+// isForPatron reports whether staff sent the message to the patron, and have not withdrawn it.
 func (m *ChatMessage) isForPatron() bool {
 	return m.From == FromStaff && m.Kind != NoteMessage && m.Text != redactedMask
 }
 
-// readUpTo returns the seq up to which a chat's lines need no email. Delivery is enough in an urgent or
-// NoStore chat, whose patron may not want it in their mailbox, and for lines that a reply in the ticket
-// has superseded.
+// readUpTo returns the seq up to which a chat's messages need no email. Delivery is enough in an
+// urgent or NoStore chat, whose patron may not want it in their mailbox, and for messages that a reply
+// in the ticket has superseded.
 func (s *state) readUpTo(chat *Chat) uint64 {
 	if !s.tracksDisplay(chat) || chat.NoStore || s.urgent(chat.Number) != nil {
 		return chat.Received
@@ -92,8 +92,8 @@ func (s *state) lastTicketReply(chat *Chat, since uint64) (last uint64) {
 	return last
 }
 
-// writtenBeforeLeaving reports whether the patron was still connected when all of the unread lines were
-// written. It is false unless the desk tracks what they have seen.
+// writtenBeforeLeaving reports whether the patron was still connected when all of the unread messages
+// were written. It is false unless the desk tracks what they have seen.
 func (s *state) writtenBeforeLeaving(chat *Chat, messages []*ChatMessage) bool {
 	last := messages[len(messages)-1]
 	return s.tracksDisplay(chat) && (last.Seq <= chat.Received || last.At < chat.Detached)

@@ -34,8 +34,8 @@ func CodeHash(chat *Chat, code string) string {
 	return hex.EncodeToString(h[:])
 }
 
-// setChatEmail sets the patron's address. A change resets verification, and stops the letters and the
-// transcript link to the old address. The caller stores the chat.
+// setChatEmail sets the patron's address. A change resets verification, and stops the system emails
+// and the transcript link to the old address. The caller stores the chat.
 func (s *state) setChatEmail(c *Chat, address string) {
 	if !SameAddress(address, c.Email) {
 		s.cancelSystemMailTo(c.Number, c.Email)
@@ -47,13 +47,13 @@ func (s *state) setChatEmail(c *Chat, address string) {
 	c.Email = address
 }
 
-// SendAddressCode records a verification code for an open chat, and posts a system line about it.
+// SendAddressCode records a verification code for an open chat, and posts a system message about it.
 // The front end emails the code.
 type SendAddressCode struct {
 	Chat  uint64
 	Email string // the recipient; Conflict if the chat's address has changed
 	Hash  string // CodeHash of the code
-	Text  string // the system line, in the patron's language
+	Text  string // the system message, in the patron's language
 }
 
 func (x *SendAddressCode) apply(s *state) (Result, error) {
@@ -98,8 +98,8 @@ func (c *Chat) TakesCode() error {
 	return nil
 }
 
-// checkAddressCode checks a patron's line against the pending verification code. The caller stores the
-// chat.
+// checkAddressCode checks a patron's message against the pending verification code. The caller stores
+// the chat.
 func (s *state) checkAddressCode(chat *Chat, text string) {
 	code := mask.Digits(text)
 	if chat.Code.Hash == "" || len(code) != CodeDigits {

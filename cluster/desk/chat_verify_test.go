@@ -76,8 +76,7 @@ func TestAddressCodeFormats(t *testing.T) {
 	}
 }
 
-// TestCodesCantBeGuessed ends a code after some wrong ones or its time, and with the address for
-// which it was.
+// A code becomes invalid after several wrong attempts, when it expires, or when the address changes.
 func TestCodesCantBeGuessed(t *testing.T) {
 	for rule, before := range map[string]func(*verificationFixture){
 		"five wrong ones": func(v *verificationFixture) {

@@ -31,7 +31,7 @@ import (
 // WaitChannel is where a patron waits for a reply.
 type WaitChannel string
 
-// The places.
+// The values of WaitChannel.
 const (
 	InQueue   WaitChannel = "queue"
 	WithOwner WaitChannel = "owner"
@@ -185,13 +185,13 @@ func (s *state) answered(chat *Chat) bool {
 	return chat.Answered || s.promisedMail(chat)
 }
 
-// exchange summarises the latest messages between a patron and staff. Only text counts as a reply:
-// a holding reply, file, note, promise or system line leaves the patron waiting.
+// exchange summarises the latest messages between a patron and staff. Only text counts as a reply: a
+// holding reply, file, note, promise or system message leaves the patron waiting.
 type exchange struct {
 	waits   bool           // the patron's last message is unanswered, or they were asked to wait
 	holding bool           // staff's last message is a holding reply
 	since   Time           // start of the patron's latest run of messages
-	pending []*ChatMessage // patron's lines since the last reply, newest first
+	pending []*ChatMessage // patron's messages since the last reply, newest first
 	answer  *ChatMessage   // the last reply, or nil
 	writer  string         // account that last sent text or a file; "" = none
 	open    bool           // the patron wrote after writer did
@@ -203,18 +203,18 @@ func (x exchange) unanswered(chat *Chat) bool {
 	return x.waits || (x.answer != nil && x.answer.At < chat.Lapsed)
 }
 
-// hasQuestionMark reports whether one of the patron's unanswered lines contains a question mark.
+// hasQuestionMark reports whether one of the patron's unanswered messages contains a question mark.
 func (x exchange) hasQuestionMark() bool {
 	return slices.ContainsFunc(x.pending, func(m *ChatMessage) bool { return strings.ContainsAny(m.Text, "?¿？؟") })
 }
 
-// chatMessagePageSize is how many lines messagesBack reads at once. Most exchanges are shorter.
+// chatMessagePageSize is how many messages messagesBack reads at once. Most exchanges are shorter.
 const chatMessagePageSize = 16
 
-// maxExchangeMessages is how many lines lastExchange looks at.
+// maxExchangeMessages is how many messages lastExchange looks at.
 const maxExchangeMessages = 12 * chatMessagePageSize
 
-// messagesBack yields the lines of a chat, newest first.
+// messagesBack yields the messages of a chat, newest first.
 func messagesBack(src ReadTx, chat uint64) iter.Seq[*ChatMessage] {
 	return each[ChatMessage](src, Range{Prefix: string(chatKey(chat)), Limit: chatMessagePageSize, Desc: true})
 }
@@ -236,7 +236,7 @@ func lastExchange(src ReadTx, chat *Chat) (x exchange) {
 	return x
 }
 
-// add processes the next older line, and reports whether the exchange is complete. settled is
+// add processes the next older message, and reports whether the exchange is complete. settled is
 // Chat.Settled.
 func (x *exchange) add(m *ChatMessage, settled uint64) (done bool) {
 	switch {
@@ -265,13 +265,13 @@ func (x *exchange) add(m *ChatMessage, settled uint64) (done bool) {
 	return false
 }
 
-// answers reports whether a line answers the patron: text by staff that wasn't withdrawn and isn't
+// answers reports whether a message answers the patron: text by staff that wasn't withdrawn and isn't
 // a holding reply.
 func (m *ChatMessage) answers() bool {
 	return m.From == FromStaff && m.Kind == TextMessage && m.Text != redactedMask && !m.Holding
 }
 
-// firstUnanswered returns the first line that has no answer; nil if there is none.
+// firstUnanswered returns the first message that has no answer; nil if there is none.
 func (x *exchange) firstUnanswered() *ChatMessage {
 	if len(x.pending) == 0 {
 		return nil

@@ -95,7 +95,7 @@ func (s *state) followUp(chat *Chat) {
 	t.Unread = 1
 	put(s, t)
 
-	// Don't acknowledge an answered chat, whose last line may be just a thank-you, or an urgent
+	// Don't acknowledge an answered chat, whose last message may be just a thank-you, or an urgent
 	// one, whose patron needs a personal reply.
 	if chat.State == Missed && s.urgent(chat.Number) == nil {
 		s.acknowledge(t, t.Email, formAcksPerDay, formAcksPerDay)
@@ -112,7 +112,7 @@ func (s *state) ownTicket(chat *Chat) *Ticket {
 	return s.loadTicket(t.Number)
 }
 
-// giveToTicket moves a chat's wait to its existing ticket, and adds the unanswered lines as an
+// giveToTicket moves a chat's wait to its existing ticket, and adds the unanswered messages as an
 // entry. Unless promise is set, the wait can move back if the chat resumes.
 func (s *state) giveToTicket(chat *Chat, t *Ticket, x exchange, promise bool) {
 	root := s.resolveTicket(t.Number)
@@ -137,7 +137,7 @@ func (s *state) giveToTicket(chat *Chat, t *Ticket, x exchange, promise bool) {
 	})
 }
 
-// addUnansweredMessages adds a ticket entry for the patron's unanswered lines that no entry covers yet.
+// addUnansweredMessages adds a ticket entry for the patron's unanswered messages that no entry covers yet.
 func (s *state) addUnansweredMessages(chat *Chat, t *Ticket, x exchange) {
 	existing := entryMessagesOf(s.tx, chat.Number)
 	m := &entryMessages{Chat: chat.Number, Ticket: t.Number, Entry: t.Entries + 1}
@@ -154,7 +154,7 @@ func (s *state) addUnansweredMessages(chat *Chat, t *Ticket, x exchange) {
 	}
 
 	e := TicketEntry{Kind: EntryPublic, From: FromPatron, Ref: chat.Number}
-	if chat.NoStore { // its lines will be purged
+	if chat.NoStore { // its messages will be purged
 		e.Text = CutBytes(bodyOf(messages), MaxBody)
 	}
 
@@ -196,8 +196,8 @@ func (s *state) beginTicket(chat *Chat, t *Ticket) {
 	s.waitInTicket(chat, t, x, !t.promised())
 }
 
-// promiseMail turns a chat's placeholder ticket into a promised one. If answer is set, staff are
-// about to reply in the ticket, so the patron's newer lines move there too.
+// promiseMail turns a chat's placeholder ticket into a promised one. If answer is set, staff are about
+// to reply in the ticket, so the patron's newer messages move there too.
 func (s *state) promiseMail(chat *Chat, answer bool) {
 	t := s.ownTicket(chat)
 	x := lastExchange(s.tx, chat)
@@ -221,7 +221,7 @@ func (c *Chat) awaitsFollowUp() bool {
 	return c.List() == Missed || c.FollowUp == InWrapUp
 }
 
-// settleWait records that the patron's lines so far no longer need a reply in the chat.
+// settleWait records that the patron's messages so far no longer need a reply in the chat.
 func (s *state) settleWait(chat *Chat) {
 	chat.Settled = s.meta.Seq // include holding replies
 	chat.OutOfReach = false
@@ -252,7 +252,7 @@ func (s *state) takeFromTicket(chat *Chat) {
 		return
 	}
 	if w := t.requesterWait(); w == nil || !w.InChat {
-		chat.Settled = s.meta.Seq - uint64(len(s.events)) // exclude the line that resumed the chat
+		chat.Settled = s.meta.Seq - uint64(len(s.events)) // exclude the message that resumed the chat
 		return
 	}
 

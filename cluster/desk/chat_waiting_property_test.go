@@ -21,18 +21,18 @@ type conversation struct {
 	patron desk.Actor
 	email  string
 
-	said     desk.Time // their first word in the chat that has no answer; 0 = there is none
-	owed     desk.Time // the same for e-mails, and for what staff have promised to answer by e-mail
+	said     desk.Time // time of their first unanswered chat message; 0 = none
+	owed     desk.Time // the same for emails, and for what staff have promised to answer by email
 	anew     desk.Time // when they last came back to a chat that they had ended, which starts their wait anew
 	answered bool      // staff have written in the chat
 	holding  bool      // staff's last message is a holding reply
 	absent   bool      // staff follow up while the patron is away
 	unseen   bool      // a reply to the absent patron has not reached them
 	noTicket bool      // staff have promised a ticket, and there is no address for it
-	promised bool      // staff have promised an e-mail, or sent one
+	promised bool      // staff have promised an email, or sent one
 	pending  bool      // staff or the patron have asked for a ticket
 	reminder bool      // staff have snoozed or handed over the ticket, so it may be open without a wait
-	putOff   bool      // staff have put the ticket off, and the patron hasn't written since
+	putOff   bool      // staff have snoozed the ticket, and the patron hasn't written since
 }
 
 // settle records that the chat needs no follow-up.
@@ -250,7 +250,7 @@ func (e *waitSim) makeTicket(c *conversation, by desk.Actor) {
 }
 
 func (e *waitSim) ticketMoves(c *conversation, chat *desk.Chat, t *desk.Ticket) {
-	// Whoever deals with a ticket deals with all that waits in it, but not with a chat that goes on.
+	// Handling a ticket settles every wait in it, but not that of an open chat.
 	dealtWith := func() {
 		c.owed = 0
 		if !isOpen(chat) {
@@ -335,7 +335,7 @@ func (e *waitSim) comeAndGo() {
 	}
 }
 
-// sighting is a list on which the lead sees a patron wait.
+// sighting is a list on which the lead sees a patron waiting.
 type sighting struct {
 	place desk.WaitChannel
 	since desk.Time
@@ -381,7 +381,7 @@ func (c *conversation) catchUp(chat *desk.Chat, t *desk.Ticket) {
 	}
 
 	c.noTicket = false
-	c.promised = c.promised || !t.StandsIn || t.AnsweredAt != 0 // the address came at last, or a line went by e-mail
+	c.promised = c.promised || !t.StandsIn || t.AnsweredAt != 0 // the address came at last, or a message went by email
 	if (c.pending && !t.StandsIn) || (c.owed != 0 && !isOpen(chat)) {
 		c.said, c.owed, c.pending = 0, earliest(c.said, c.owed), false
 	}
@@ -404,8 +404,8 @@ func (e *waitSim) violation() string {
 			since = earliest(since, x.since)
 		}
 
-		// While a chat goes on, its ticket has what is owed by e-mail, and the chat what was said since.
-		// A chat that awaits a decision stays listed if its ticket reopens.
+		// While a chat goes on, its ticket has what is owed by email, and the chat what was said
+		// since. A chat that awaits a decision stays listed if its ticket reopens.
 		both := len(seen) == 2 && inTicket && (isOpen(chat) || chat.Undecided) && (c.promised || c.reminder || c.owed != 0)
 		switch word := earliest(c.said, c.owed); {
 		case word != 0 && len(seen) == 0:
@@ -440,8 +440,8 @@ func firstViolation(t *testing.T, seed uint64) string {
 	return ""
 }
 
-// After every step of random chats, transfers, tickets, mails, absences and closings, each patron
-// who has the last word is on one list, since that word, and on no second.
+// After every step of random chats, transfers, tickets, emails, out-of-office periods and closings,
+// each patron whose last message is unanswered is on exactly one list, waiting since that message.
 func TestUnansweredPatronWaitsInOnePlace(t *testing.T) {
 	for seed := range testenv.Size[uint64](20, 200) {
 		if why := firstViolation(t, seed); why != "" {

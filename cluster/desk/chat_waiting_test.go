@@ -40,7 +40,7 @@ func (s *testStore) openPatronChat(who desk.Actor, email string) uint64 {
 	}).Chat
 }
 
-// postLine advances the clock by a second, posts a line and returns its time.
+// postLine advances the clock by a second, posts a message and returns its time.
 func (s *testStore) postLine(who desk.Actor, chat uint64, text string) desk.Time {
 	s.t.Helper()
 	s.advance(time.Second)
@@ -151,7 +151,7 @@ func TestClosingAnAnsweredChatSaysThatNoAnswerIsNeeded(t *testing.T) {
 	s.expectWaiter(chat, desk.Waiter{Channel: desk.WithOwner, Since: since, For: "ana"})
 }
 
-// A line in the chat that goes by e-mail may only say that the answer will follow.
+// An emailed chat message may only say that the answer will follow.
 func TestMailedLineKeepsThePromise(t *testing.T) {
 	s := newShift(t)
 	chat := s.openPatronChat(mia, miaAddress)
@@ -202,8 +202,8 @@ func TestPatronWhoWaitsIsNotSilent(t *testing.T) {
 	s.advance(time.Hour)
 	s.expectWaiter(chat, desk.Waiter{Channel: desk.WithOwner, Since: since, For: "ana"})
 
-	// Once they have gone the chat ends, and they wait where everybody sees it, until somebody
-	// takes the chat or dismisses it.
+	// Once the patron has gone, the chat ends. They wait on a list that all staff see, until the chat
+	// is claimed or dismissed.
 	s.do(mia, &desk.LeaveChat{Chat: chat})
 	s.advance(15 * time.Minute)
 	s.expectMissed(chat)
@@ -268,7 +268,7 @@ func TestMissedChatWithAnAddressWaitsInATicket(t *testing.T) {
 	s.expectOn("", ticket)
 	s.do(ana, &desk.ClaimChat{Chat: chat})
 	s.expectOn("")
-	s.closeChat(ana, chat) // without a word
+	s.closeChat(ana, chat) // without replying
 	s.expectOn("", ticket)
 	if k := s.ticketNumber(ticket); k.State != desk.TicketNew {
 		t.Errorf("the ticket is %s", k.State)
@@ -293,7 +293,7 @@ func TestNoStoreChatGetsNoAutomaticTicket(t *testing.T) {
 	s.advance(time.Minute)
 	s.do(mia, &desk.LeaveChat{Chat: missed})
 	s.do(ana, &desk.ClaimChat{Chat: closed})
-	s.closeChat(ana, closed) // without a word
+	s.closeChat(ana, closed) // without replying
 	s.expectOn("")
 	s.expectMissed(missed, closed)
 }

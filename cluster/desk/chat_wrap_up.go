@@ -16,7 +16,7 @@ import (
 // wrapUpTimeout is how long a chat waits for its owner's decision.
 const wrapUpTimeout = 24 * time.Hour
 
-// ResultWrapUp is the Value of a reply if the command marked an ended chat as answered, or undid that.
+// ResultWrapUp is the Value of a result if the command marked an ended chat as answered, or undid that.
 const ResultWrapUp = "wrap-up"
 
 // NeedsWrapUp reports whether a chat is on its owner's list of chats to wrap up.
@@ -57,8 +57,9 @@ func (s *state) awaitWrapUp(chat *Chat, timeout time.Duration) {
 	s.startTimer(TimerWrapUp, chat.Number, timeout)
 }
 
-// decideWithoutOwner settles an undecided chat that has a late answer, and moves any other to the missed
-// list. While that answer can be taken back, it puts off the decision. The caller stores the chat.
+// decideWithoutOwner settles an undecided chat that has a late answer, and moves any other to the
+// missed list. While that answer can be taken back, it defers the decision. The caller stores the
+// chat.
 func (s *state) decideWithoutOwner(chat *Chat) {
 	delay := s.lateAnswerDelay(chat)
 	switch {
@@ -154,7 +155,7 @@ func (s *state) endWrapUps(account string) {
 }
 
 // FollowUpChat records the owner's decision that a chat to wrap up still needs an answer. It reopens
-// the chat's ticket, whose number is then in the reply. A chat without one moves to the missed list.
+// the chat's ticket, whose number is then in the result. A chat without one moves to the missed list.
 // It also ends an open chat that is Deserted.
 type FollowUpChat struct {
 	Chat uint64
@@ -195,7 +196,7 @@ func (c *Chat) Deserted() bool { return c.State == Claimed && len(c.Attached) ==
 func (s *state) closeForFollowUp(chat *Chat) Result {
 	chat.Owed = true
 	result := s.closeChat(chat)
-	s.moveWait(chat) // now, so that the reply can name the ticket
+	s.moveWait(chat) // now, so that the result can name the ticket
 
 	result.Seq = s.meta.Seq
 	result.Ticket = s.ownTicket(chat).number()

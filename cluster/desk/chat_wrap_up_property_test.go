@@ -13,12 +13,13 @@ import (
 )
 
 // decisionSim follows one chat. Its model never looks at a message: the question is open from each
-// line of the patron until a person's explicit decision, or until an answer written in their absence is emailed.
+// message of the patron until a person's explicit decision, or until an answer written in their
+// absence is emailed.
 type decisionSim struct {
 	*waitSim
 	chat uint64
 	open bool
-	late []uint64 // the answers written in the patron's absence since their last line
+	late []uint64 // the answers written in the patron's absence since their last message
 }
 
 // text returns an ordinary phrase or random characters.

@@ -11,10 +11,10 @@ import (
 	"sync"
 )
 
-// Records, commands, events and replies have one canonical encoding, which follows from their
-// types: a struct is encoded as its exported fields in order, a number as a varint, a string as its
-// length and bytes, a slice as its length and elements, a command as its name and fields. Fields
-// tagged `desk:"-"` are left out.
+// Records, commands, events and results have one canonical encoding, which follows from their types: a
+// struct is encoded as its exported fields in order, a number as a varint, a string as its length and
+// bytes, a slice as its length and elements, a command as its name and fields. Fields tagged
+// `desk:"-"` are left out.
 //
 // Field order defines the format: a released field must keep its position and type. Its name isn't
 // stored. A new field may go anywhere and is tagged with the feature level that introduces it:

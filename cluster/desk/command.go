@@ -10,9 +10,9 @@ import (
 
 // Command is a proposed change. Only this package can implement it.
 type Command interface {
-	// apply applies the command. It must not modify the command, which is hashed for its
-	// idempotency key afterwards. On error, the reply is ignored. The permission in commandList has
-	// already been checked, unless the caller is another command.
+	// apply applies the command. It must not modify the command, which is hashed for its idempotency
+	// key afterwards. On error, the result is ignored. The permission in commandList has already been
+	// checked, unless the caller is another command.
 	apply(s *state) (Result, error)
 }
 
@@ -434,14 +434,14 @@ func DecodeEnvelope(data []byte) (Envelope, error) {
 	return Envelope{Request: Request{Actor: l.Actor, Key: l.Key, Command: l.Command}, Stamp: l.Stamp}, err
 }
 
-// outcome is the encoded form of a command's result: a reply or a refusal.
+// outcome is the encoded form of a command's Result or refusal.
 type outcome struct {
 	Result   Result
 	Replayed bool
 	Refusal  Error // Code "" = accepted
 }
 
-// EncodeResult appends the encoding of a reply and, if there is one, a refusal.
+// EncodeResult appends the encoding of a result and, if there is one, a refusal.
 func EncodeResult(dst []byte, r Result, refusal *Error) []byte {
 	o := outcome{Result: r, Replayed: r.Replayed}
 	if refusal != nil {
@@ -450,7 +450,7 @@ func EncodeResult(dst []byte, r Result, refusal *Error) []byte {
 	return encode(dst, &o)
 }
 
-// DecodeResult decodes a reply and its refusal, nil if there was none.
+// DecodeResult decodes a result and its refusal, nil if there was none.
 func DecodeResult(data []byte) (Result, *Error, error) {
 	var o outcome
 	if err := decode(data, &o); err != nil {

@@ -26,7 +26,7 @@ type Department struct {
 	Deadline    uint64        // seconds; overrides TimeoutClaimDeadline unless 0
 
 	// Notices shown to patrons above the question form.
-	Greeting       string `since:"4" json:"Notice"`       // the greeting, while chat is open
+	Greeting       string `since:"4" json:"Notice"`       // shown while chat is open
 	OfflineMessage string `since:"4" json:"ClosedNotice"` // while the department is closed
 
 	// Ticket settings; see SetTicketPolicy.
@@ -62,7 +62,7 @@ type Department struct {
 	NoForm          bool `since:"8"` // the hosted form is neither shown nor accepted
 	NoUnverifiedAck bool `since:"8"` // only verified addresses get an acknowledgement
 
-	OutageNotice string `since:"8"` // shown in every state, before Notice or OfflineMessage
+	OutageNotice string `since:"8"` // shown in every state, before Greeting or OfflineMessage
 
 	// An outside service that patrons are offered when no one here can chat. Both are set, or neither.
 	PartnerLabel string `since:"8"`
@@ -321,7 +321,7 @@ func departmentStaffAt(src ReadTx, d *Department, clocks *timeoutTable, now Time
 	return staff
 }
 
-// ownStaffAt is departmentStaffAt without the department's backups.
+// ownStaffAt is departmentStaffAt without the department's fallbacks.
 func ownStaffAt(src ReadTx, d *Department, clocks *timeoutTable, now Time) staffing {
 	own := load[Calendar](src, departmentKey(d.ID))
 	if own == nil || d.Archived || d.TicketsOnly {

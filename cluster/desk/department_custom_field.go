@@ -19,8 +19,8 @@ const (
 	maxFormerChoices = 200 // per field; the oldest are dropped
 )
 
-// CustomField defines a custom field: one that staff fill in on chats, tickets and recorded
-// questions, or a pre-chat question for patrons.
+// CustomField defines a field that staff fill in on chats, tickets and recorded questions, or a
+// pre-chat question for patrons.
 type CustomField struct {
 	Name     string   // a word: letters, digits, dot, dash, underscore
 	Label    string   // "" = Name

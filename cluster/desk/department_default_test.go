@@ -47,7 +47,7 @@ func TestOneDepartmentIsTheDefault(t *testing.T) {
 	is(s, "another that is chosen", "archive")
 }
 
-// TestProviderStaffWithoutDepartments lets somebody in whose groups say nothing of departments.
+// A provider can admit a user whose groups assign no departments.
 func TestProviderStaffWithoutDepartments(t *testing.T) {
 	s := desktest.NewCurrentStore()
 	must(t, s.Library())

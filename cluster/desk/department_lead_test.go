@@ -9,8 +9,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// Leads change how their own departments work. Who else answers, how long things are kept, and all
-// other departments are up to admins.
+// Leads can change their own departments' settings. Only admins can change who else answers, the
+// retention period, or other departments.
 func TestLeadsRunTheirDepartments(t *testing.T) {
 	s := newTestStore(t)
 	read := func(id string) desk.Department {

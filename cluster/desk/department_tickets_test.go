@@ -8,8 +8,7 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestTicketPolicy: leads say how their own departments answer tickets, and nothing else about them
-// changes.
+// Leads can set their own departments' ticket policy, which changes no other setting.
 func TestTicketPolicy(t *testing.T) {
 	s := newTestStore(t)
 	var before desk.Department

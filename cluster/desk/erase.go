@@ -41,7 +41,7 @@ type Erasure struct {
 	At     Time
 	Done   Time // when the last record was erased; 0 = in progress
 	Tally  ErasureTally
-	Staff  []string     `departure:"history"` // accounts whose clients had received erased lines
+	Staff  []string     `departure:"history"` // accounts whose clients had received erased messages
 	Nodes  []ErasedNode // the cluster's members at Done
 
 	// Flagged lists the tickets that kept inexact quotes of what was erased. Until Done, it has candidates.
@@ -89,7 +89,7 @@ func (e *Erasure) Progress(nodes []*Node) (out []ErasureProgress) {
 	return out
 }
 
-// addStaff records members of staff whose clients had received erased lines.
+// addStaff records members of staff whose clients had received erased messages.
 func (e *Erasure) addStaff(accounts ...string) {
 	for _, a := range accounts {
 		if i, has := slices.BinarySearch(e.Staff, a); a != "" && !has && len(e.Staff) < maxErasureStaff {
@@ -101,10 +101,10 @@ func (e *Erasure) addStaff(accounts ...string) {
 // maxErasureStaff limits the length of Erasure.Staff.
 const maxErasureStaff = 500
 
-// Erase permanently removes the content of a chat or ticket, or everything about a person. Exactly
-// one of Chat, Ticket and Person is set. A chat and its tickets are erased together. Numbers,
-// times, states and tags stay, so that statistics don't change. The reply's Value is the ID of the
-// Erasure; ContinueErasure does the work.
+// Erase permanently removes the content of a chat or ticket, or everything about a person. Exactly one
+// of Chat, Ticket and Person is set. A chat and its tickets are erased together. Numbers, times,
+// states and tags stay, so that statistics don't change. The result's Value is the ID of the Erasure;
+// ContinueErasure does the work.
 type Erase struct {
 	Chat   uint64
 	Ticket uint64

@@ -16,7 +16,7 @@ func chatIsEmpty(src ReadTx, chat *Chat) bool {
 	return last == nil || last.Text == erasedMask
 }
 
-// eraseChat erases the next batch of a chat's lines and reports whether the chat is done.
+// eraseChat erases the next batch of a chat's messages and reports whether the chat is done.
 func (r *eraser) eraseChat(chat *Chat) bool {
 	if !r.work.Begun {
 		if chatIsEmpty(r.tx, chat) {
@@ -32,7 +32,7 @@ func (r *eraser) eraseChat(chat *Chat) bool {
 	})
 
 	for _, m := range messages {
-		// The line's idempotency record holds a hash of its text.
+		// The message's idempotency record holds a hash of its text.
 		remove(r.state, &keyRecord{Key: IdempotencyKey{Kind: KeyPatron, Principal: chat.Token, ID: m.ID}})
 		m.ID = ""
 		m.Text = erasedMask

@@ -11,7 +11,7 @@ type erasing struct {
 	Person Person
 	Queue  []uint64 // chats and tickets to erase; the first is in progress
 	Begun  bool     // Queue[0] has been started
-	After  uint64   // the last erased line or entry of Queue[0]
+	After  uint64   // the last erased message or entry of Queue[0]
 	Table  uint64   // index of the current table search
 	From   string   // cursor of that search: the last key visited
 
@@ -28,7 +28,7 @@ func (w *erasing) patron() patron {
 
 	p := patron{tickets: w.Tickets}
 	for _, c := range w.Contacts {
-		p.contacts = append(p.contacts, Person{Email: c.Email, Phone: c.Phone}) // a namesake is another patron
+		p.contacts = append(p.contacts, Person{Email: c.Email, Phone: c.Phone}) // another patron may have the same name
 	}
 	return p
 }
@@ -36,8 +36,8 @@ func (w *erasing) patron() patron {
 func (w *erasing) table() Table { return "erasing" }
 func (w *erasing) key() key     { return erasureKey(w.ID) }
 
-// ContinueErasure runs the next batch of the oldest unfinished erasure. The leader proposes it as
-// long as the reply's Value is "more". Progress is replicated, so a new leader can resume.
+// ContinueErasure runs the next batch of the oldest unfinished erasure. The leader proposes it as long
+// as the result's Value is "more". Progress is replicated, so a new leader can resume.
 type ContinueErasure struct{}
 
 func (*ContinueErasure) apply(s *state) (Result, error) {

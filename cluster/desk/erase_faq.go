@@ -18,14 +18,14 @@ func (r *eraser) saveRedactedFAQ(faq *FAQ) {
 	r.emit(Event{Kind: FAQChanged, Value: faq.Slug})
 }
 
-// scrubPhrasing removes a wording that came from an erased chat or ticket.
+// scrubPhrasing removes a phrasing that came from an erased chat or ticket.
 func (r *eraser) scrubPhrasing(w *Phrasing) {
 	if isErased(r.tx, w.Number) {
 		r.removePhrasing(w)
 	}
 }
 
-// removePhrasing deletes a wording, and the phrasing or unedited draft that was made from it.
+// removePhrasing deletes a Phrasing, and the FAQ's alternative phrasing or unedited draft that was made from it.
 func (r *eraser) removePhrasing(w *Phrasing) {
 	remove(r.state, w)
 
@@ -66,7 +66,7 @@ func (p Person) redactFAQ(faq *FAQ, level uint64) bool {
 }
 
 // ApprovedPhrasings lists the phrasings and questions of FAQs that were taken from some chats and
-// tickets. It requires the right to erase.
+// tickets. It requires EraseRecords.
 func (r Reader) ApprovedPhrasings(numbers []uint64) (texts []string) {
 	for _, w := range scanAuthorized[Phrasing](r, EraseRecords, phrasingsIn(PhrasingAdded)) {
 		if !slices.Contains(numbers, w.Number) {

@@ -34,14 +34,14 @@ func fillWithMentions(t *rapid.T, m *desktest.Memory, now desk.Time) {
 			x.Erasure = "" // it gets a requester again, which no command allows
 		case *desk.Event:
 			if x.Kind != desk.ChatTagged && x.Kind != desk.ChatUntagged {
-				return // its value is a word of the program's
+				return // its value is a constant
 			}
 		case *desk.MailOut:
 			switch x.State {
-			case "": // it was made up
+			case "": // it is synthetic
 				x.State = desk.OutSent
 			case desk.OutClaimed, desk.OutDataSent, desk.OutOutcomeUnknown:
-				return // it is leaving at this moment, and may have to once more
+				return // it is being sent, and may need another attempt
 			}
 		}
 
@@ -57,8 +57,8 @@ func fillWithMentions(t *rapid.T, m *desktest.Memory, now desk.Time) {
 	}
 }
 
-// Whatever happened on the desk, and whatever happens while a person is being erased: afterwards no
-// record has them, the records still prove themselves, and what there was to count is there.
+// After any history, and any commands during the erasure, no record mentions the person, the records
+// pass verification, and the counts for statistics remain.
 func TestErasureLeavesNoMentions(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		m := library(t)
@@ -81,7 +81,7 @@ func TestErasureLeavesNoMentions(t *testing.T) {
 
 		do(desk.Actor{Kind: desk.AdminKind, ID: "test"}, &desk.Erase{Person: xyzzy})
 		for do(desk.NodeActor("n0"), &desk.ContinueErasure{}).Value == "more" {
-			env := desk.Envelope{Request: desktest.DrawRequest(t), Stamp: now} // others go on
+			env := desk.Envelope{Request: desktest.DrawRequest(t), Stamp: now} // other commands continue
 			if env.Actor.ID != "p1" {
 				apply(t, m, []desk.Envelope{env})
 			}

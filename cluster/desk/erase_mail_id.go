@@ -24,7 +24,7 @@ func (m *erasedMail) table() Table          { return "erased-mail" }
 func (m *erasedMail) key() key              { return key("").word(m.Digest) }
 func (m *erasedMail) entries() []IndexEntry { return expiry(m.Expires) }
 
-// messageIDDigest hides a DirectMessage-ID, which may have its sender's name or domain.
+// messageIDDigest hides a Message-ID, which may have its sender's name or domain.
 func messageIDDigest(id string) string {
 	sum := sha256.Sum256([]byte(id))
 	return hex.EncodeToString(sum[:6])

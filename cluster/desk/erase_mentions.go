@@ -144,7 +144,7 @@ func (r *eraser) searchPage() bool {
 // redact removes the person from a record's texts, and reports whether it mentioned them.
 func (r *eraser) redact(x record) bool { return r.person.redactMentions(r.tx, x, r.meta.Level) }
 
-// putRedacted stores a redacted record and counts it in StatsTally.Mentions.
+// putRedacted stores a redacted record and counts it in ErasureTally.Mentions.
 func putRedacted[T any, P recordPointer[T]](r *eraser, x P) {
 	put(r.state, x)
 	r.erasure.Tally.Mentions++

@@ -10,7 +10,7 @@ import (
 	"testing"
 )
 
-// A text tag does nothing in a table that no erasure looks at.
+// A text tag has no effect in a table that erasure does not search.
 func TestEveryTaggedRecordIsSearched(t *testing.T) {
 	for _, r := range recordTypes {
 		searched := slices.ContainsFunc(searches(Level), func(s tableSearch) bool { return s.table == r.zero.table() })

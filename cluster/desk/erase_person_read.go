@@ -8,9 +8,9 @@ import (
 	"strings"
 )
 
-// NumbersByEmail lists the chats and tickets that contain records of the person with an email
-// address or phone number, in ascending order. It scans all ticket entries and requires the right to
-// erase. Some of the tickets may be other patrons', so read them with PersonTicket.
+// NumbersByEmail lists the chats and tickets that contain records of the person with an email address
+// or phone number, in ascending order. It scans all ticket entries and requires EraseRecords. Some of
+// the tickets may be other patrons', so read them with PersonTicket.
 func (r Reader) NumbersByEmail(email string) (chats, tickets []uint64, err error) {
 	if err := r.authorize(EraseRecords, AccessObject{}); err != nil {
 		return nil, nil, err
@@ -50,10 +50,10 @@ func (r Reader) NumbersByEmail(email string) (chats, tickets []uint64, err error
 	return slices.Compact(chats), slices.Compact(tickets), nil
 }
 
-// PersonTicket returns the part of a ticket that belongs to the person with an email address. It
-// does not follow merges. Of another patron's ticket it returns only the number, department, state
-// and opening time, with the person's own entries. It leaves out their JointEntries, and requires the
-// right to erase.
+// PersonTicket returns the part of a ticket that belongs to the person with an email address. It does
+// not follow merges. Of another patron's ticket it returns only the number, department, state and
+// opening time, with the person's own entries. It leaves out their JointEntries, and requires
+// EraseRecords.
 func (r Reader) PersonTicket(email string, number uint64) (*Ticket, []*TicketEntry, error) {
 	if err := r.authorize(EraseRecords, AccessObject{}); err != nil {
 		return nil, nil, err
@@ -116,7 +116,7 @@ type InheritedTicket struct {
 }
 
 // InheritedTickets lists the tickets whose earlier messages may be another patron's. tickets is the
-// result of NumbersByEmail. It requires the right to erase.
+// result of NumbersByEmail. It requires EraseRecords.
 func (r Reader) InheritedTickets(email string, tickets []uint64) (out []InheritedTicket, err error) {
 	if err := r.authorize(EraseRecords, AccessObject{}); err != nil {
 		return nil, err
@@ -136,7 +136,7 @@ func (r Reader) InheritedTickets(email string, tickets []uint64) (out []Inherite
 }
 
 // JointEntries lists the notes and forwards that may be about either the person with an email address
-// or another patron, oldest first. tickets is the result of NumbersByEmail. It requires the right to erase.
+// or another patron, oldest first. tickets is the result of NumbersByEmail. It requires EraseRecords.
 func (r Reader) JointEntries(email string, tickets []uint64) ([]JointEntry, error) {
 	if err := r.authorize(EraseRecords, AccessObject{}); err != nil {
 		return nil, err

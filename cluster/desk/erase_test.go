@@ -150,7 +150,7 @@ var notTexts = strings.Fields(`
 	entry.Problems entry.What entry.Recipients mail-in mail-out.From mail-out.To mail-out.QueueID mail-id.Group
 `)
 
-// A person with very many chats is erased in many small steps, and what is told before is what is done.
+// A person with very many chats is erased in small batches, and the preview matches the result.
 func TestErasureRunsInBatches(t *testing.T) {
 	testenv.SkipIfShort(t)
 	const many = 600
@@ -232,8 +232,8 @@ func finishErasures(t *testing.T, s *desktest.Store, word string) {
 	}))
 }
 
-// A mail to somebody else that speaks of the person, and that hasn't left yet, is written anew from
-// what its entry says by then, even if its bytes are encoded.
+// An unsent email to another recipient that mentions the person is composed again from its redacted
+// entry, even if its body is encoded.
 func TestErasureRecomposesQueuedMail(t *testing.T) {
 	s := desktest.NewCurrentStore()
 	must(t, s.Library())
@@ -265,7 +265,7 @@ func TestErasureRecomposesQueuedMail(t *testing.T) {
 	}))
 }
 
-// XML has its own way to write an apostrophe.
+// XML escapes an apostrophe.
 func TestErasedNameInMarkup(t *testing.T) {
 	s := desktest.NewCurrentStore()
 	must(t, s.Library())
@@ -279,8 +279,8 @@ func TestErasedNameInMarkup(t *testing.T) {
 	finishErasures(t, s, "xyzzy")
 }
 
-// An erasure that is under way when the desk reaches another level goes on where it was, and looks
-// at what came with the level.
+// An erasure that is in progress when the feature level rises resumes where it was, and also searches
+// the new level's tables.
 func TestErasureResumesAfterLevelRaise(t *testing.T) {
 	s := desktest.NewStoreAt(desk.Floor)
 	must(t, s.Library())
@@ -317,8 +317,8 @@ func TestErasureResumesAfterLevelRaise(t *testing.T) {
 	finishErasures(t, s, "xyzzy")
 }
 
-// A mail that waits to go to somebody who is erased meanwhile doesn't go, whoever the ticket
-// belongs to by then.
+// A queued email to a person who is then erased is cancelled, even if the ticket has another requester
+// by then.
 func TestErasureCancelsMailToPerson(t *testing.T) {
 	s := desktest.NewCurrentStore()
 	must(t, s.Library())

@@ -122,7 +122,7 @@ func (r *eraser) emptyTicket(t *Ticket) {
 	for _, a := range t.participants() {
 		r.forgetSender(a)
 	}
-	r.forgetSpammer(t) // the blocked address may be a Result-To, which is not a participant
+	r.forgetSpammer(t) // the blocked address may be a Reply-To, which is not a participant
 	for _, m := range scan[mailID](r.tx, Range{Index: byChat, Prefix: string(t.key())}) {
 		r.recordErasedMail(m.MessageID)
 	}

@@ -16,7 +16,7 @@ const (
 	Invalid      ErrorCode = "invalid"     // Field is malformed, too long or missing
 	NeedsEmail   ErrorCode = "needs-email" // a ticket needs an email address first
 	NeedsTag     ErrorCode = "needs-tag"   // the chat can't be closed untagged
-	NewerMessage ErrorCode = "newer-line"  // the actor has not received the patron's latest line; see Line
+	NewerMessage ErrorCode = "newer-line"  // the actor has not received the patron's latest message; see MessageNumber
 	Ended        ErrorCode = "closed"      // the chat has ended; Staff and At say who closed it and when, if known
 	Offline      ErrorCode = "offline"     // the department is closed, or the colleague is not connected
 	Busy         ErrorCode = "busy"        // a limit has been reached; try again later
@@ -38,7 +38,7 @@ type Error struct {
 	Staff         string `departure:"history"` // account of a colleague who is involved
 	At            Time   // time of the conflicting action
 	Chat          uint64 // the chat, if it isn't the one in the command
-	MessageNumber uint64 // number of the line
+	MessageNumber uint64 // number of the message
 }
 
 // Error returns the code and the field, for logs. Front ends produce the messages for users.

@@ -16,7 +16,7 @@ type EventKind string
 //     "admitted", "linked", "merged" (Ref = the other ticket), "masked", "erased", "redacted" or
 //     TicketTookOver.
 //   - EntryAdded has N = 1 for an automatic message, which needs no notification.
-//   - ChatMasked has Value "masked" (names and addresses removed), "purged" (lines too) or "erased"
+//   - ChatMasked has Value "masked" (names and addresses removed), "purged" (messages too) or "erased"
 //     (all text).
 const (
 	ChatOpened         EventKind = "chat-opened"        // Chat Department; the question is the ChatMessagePosted that follows
@@ -25,13 +25,13 @@ const (
 	ChatReleased       EventKind = "chat-released"      // Chat Department Staff(previous owner or ""); Value = reason; To = handover target
 	ChatTransferred    EventKind = "chat-transferred"   // Chat Department(new) Staff(by); Value = Chat.With
 	ChatMissed         EventKind = "chat-missed"        // Chat Department
-	ChatClosed         EventKind = "chat-closed"        // Chat Department Staff(by, "" = automatic); Value = Ending, if any
+	ChatClosed         EventKind = "chat-closed"        // Chat Department Staff(by, "" = automatic); Value = CloseReason, if any
 	BanSettled         EventKind = "ban-settled"        // Chat Department Staff(by); Value = the ban's scope, see BanNetwork
 	ChatDismissed      EventKind = "chat-dismissed"     // Chat Department Staff: a missed chat needs no follow-up
 	ChatReopened       EventKind = "chat-reopened"      // Chat Department Staff(owner)
 	UrgencyChanged     EventKind = "urgency-changed"    // Chat Department Staff(by); Value "marked", "settled" or HelpCalled etc.; Audience.Staff = called accounts
-	ChatMessagePosted  EventKind = "line-posted"        // Chat Department Line Session; Staff(by) or ""; Value = ChatMessageKind
-	ChatMessageSeen    EventKind = "line-seen"          // Chat Ref = seq of the line; Value "received" or "shown"
+	ChatMessagePosted  EventKind = "line-posted"        // Chat Department MessageNumber Session; Staff(by) or ""; Value = ChatMessageKind
+	ChatMessageSeen    EventKind = "line-seen"          // Chat Ref = seq of the message; Value "received" or "shown"
 	ChatTagged         EventKind = "chat-tagged"        // Chat Staff Value = tag
 	ChatFieldsChanged  EventKind = "chat-fields"        // Chat Staff
 	ChatUntagged       EventKind = "chat-untagged"      // Chat Staff Value = tag
@@ -69,8 +69,8 @@ const (
 	LevelRaised        EventKind = "level-raised"       // N = the feature level of the desk from here on
 	DeskKeyChanged     EventKind = "desk-key"           // a key rotation started, advanced or finished
 
-	AnswerMailed          EventKind = "answer-mailed"     // Chat Department: unread lines were emailed in a quiet ticket
-	AnswerHeld            EventKind = "answer-held"       // Chat Staff(by); N = seconds until unread lines are emailed to the patron
+	AnswerMailed          EventKind = "answer-mailed"     // Chat Department: unread messages were emailed in a quiet ticket
+	AnswerHeld            EventKind = "answer-held"       // Chat Staff(by); N = seconds until unread messages are emailed to the patron
 	ContactWanted         EventKind = "contact-wanted"    // Chat Staff(by): the widget asks the patron for an email address
 	TicketLapsed          EventKind = "ticket-lapsed"     // Chat Staff(requested by): the patron gave no address, so there is no ticket
 	TicketOpened          EventKind = "ticket-opened"     // Ticket Department Staff(by, "" = the patron); Chat if it comes from one; Value = ValueOpenedByStaff
@@ -99,7 +99,7 @@ const (
 	WrapUpChanged         EventKind = "wrap-up"           // Chat Staff(by, "" = automatic); Value = the new Chat.FollowUp
 	WaitLapsed            EventKind = "wait-lapsed"       // Chat Staff: a promise wasn't kept; Staff "" = its owner had gone
 	ChatRated             EventKind = "rated"             // Chat; N = score 1–5
-	ChatMessageRedacted   EventKind = "line-redacted"     // Chat Line Ref = seq of the line: its text was replaced; Value "" or Corrected
+	ChatMessageRedacted   EventKind = "line-redacted"     // Chat MessageNumber Ref = seq of the message: its text was replaced; Value "" or Corrected
 	FileGone              EventKind = "file-gone"         // Value = hash: no record refers to the file, and the nodes remove it
 	ChatMasked            EventKind = "chat-masked"       // Chat; Value = what was removed, see above
 	ContentRemoved        EventKind = "content-removed"   // a ticket lost text or an original email, and the nodes clear their disks
@@ -113,9 +113,9 @@ const (
 	RoomMessagePosted     EventKind = "room-said"         // Department Staff Session: a RoomMessage was posted with this seq
 	RoomSubjectSet        EventKind = "room-subject"      // Department Staff Session
 	SlotModeChanged       EventKind = "line-mode"         // Staff; Value "lines" or "chats": see SetSlotMode
-	ComponentLinkRestored EventKind = "link-restored"     // Chat Department Line(the last one by staff, 0 = none): the component link is back after a break
-	ConversationImported  EventKind = "imported"          // Chat or Ticket, Department; Ref = seq of its first new line, N = number of lines, whose seqs precede the event's
-	ConversationGone      EventKind = "import-gone"       // Chat or Ticket, Department; Ref = seq of its first line, N = number of lines: its import was undone
+	ComponentLinkRestored EventKind = "link-restored"     // Chat Department MessageNumber(the last one by staff, 0 = none): the component link is back after a break
+	ConversationImported  EventKind = "imported"          // Chat or Ticket, Department; Ref = seq of its first new message, N = number of messages, whose seqs precede the event's
+	ConversationGone      EventKind = "import-gone"       // Chat or Ticket, Department; Ref = seq of its first message, N = number of messages: its import was undone
 	QuestionsChanged      EventKind = "questions-changed" // Department: recorded questions were added, changed or deleted
 	ImportChanged         EventKind = "import-changed"    // Staff(by, "" = the administrator); Value = id of the Import; N = 1: it was undone
 	MailAccountProblem    EventKind = "mail-trouble"      // Value = id of the account; N = 0: it can't send or read; N > 0: its secret expires in N days
@@ -132,7 +132,7 @@ type Audience struct {
 }
 
 // Event is a committed change. It never contains message text; subscribers look that up by Chat and
-// Line.
+// MessageNumber.
 type Event struct {
 	Seq           uint64 // desk-wide sequence number
 	At            Time

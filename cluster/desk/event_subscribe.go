@@ -9,10 +9,10 @@ import (
 	"strconv"
 )
 
-// EventsAfter reads up to limit events of a topic after a cursor. The returned cursor is that of
-// the last one or, if there are fewer than limit, of the newest event of the desk. A cursor of
-// another epoch, or older than the stored events, is TooOld; a topic that the actor may not follow
-// is NotFound.
+// EventsAfter reads up to limit events of a topic after a cursor. The returned cursor is that of the
+// last one or, if there are fewer than limit, of the newest event of the desk. A cursor of another
+// epoch, or older than the stored events, is TooOld; a topic that the actor may not subscribe to is
+// NotFound.
 func EventsAfter(src ReadTx, actor Actor, topic Topic, after Cursor, limit int) (Batch, error) {
 	return eventsAfter(src, subjectOf(src, actor), topic, after, limit)
 }
@@ -84,7 +84,7 @@ func checkCursorRetained(src ReadTx, m *meta, seq uint64) error {
 	return nil
 }
 
-// topicIndex returns the index and prefix that select a topic's events, if the actor may follow it.
+// topicIndex returns the index and prefix that select a topic's events, if the actor may subscribe to it.
 func topicIndex(src ReadTx, who AccessSubject, topic Topic) (Index, key, error) {
 	switch topic.Kind {
 	case ChatTopic:

@@ -9,7 +9,7 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// A node applies a command from the log, then reads what became of it.
+// A node applies a command from the log, then reads the result.
 func Example() {
 	state := desktest.NewMemory()
 	_, events, err := desk.Apply(state, desk.Envelope{

@@ -86,7 +86,7 @@ func (s *state) hasFAQImport(id string) bool {
 	return scanFirst[faqBefore](s.tx, Range{Prefix: string(key("").word(id))}) != nil
 }
 
-// UndoFAQImport restores one batch of FAQs to their state before an import. The reply's Value is
+// UndoFAQImport restores one batch of FAQs to their state before an import. The result's Value is
 // "more" if others remain. FAQs that were edited or had a topic renamed since the import, and those
 // whose old text was deleted or erased, only lose their redirect.
 type UndoFAQImport struct{ Import string }

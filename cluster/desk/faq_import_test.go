@@ -12,8 +12,7 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// TestAnImportOfFAQsCanBeUndone: new FAQs go, changed ones are as before, and what somebody has
-// changed since stays.
+// An undo removes new FAQs and restores changed ones. FAQs that were edited since the import stay.
 func TestAnImportOfFAQsCanBeUndone(t *testing.T) {
 	s := desktest.NewCurrentStore()
 	must(t, s.Library())
@@ -49,10 +48,10 @@ func TestAnImportOfFAQsCanBeUndone(t *testing.T) {
 		must(t, err)
 	}
 	imported("a", "new")
-	imported("a", "newer") // it stands in the file twice
+	imported("a", "newer") // it occurs twice in the file
 	imported("b", "new")
 	imported("c", "new")
-	for i := range 250 { // more than one step undoes
+	for i := range 250 { // more than one undo batch
 		imported(fmt.Sprint("n", i), "new")
 	}
 	must(t, s.Advance(time.Minute))

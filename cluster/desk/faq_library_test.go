@@ -23,8 +23,8 @@ func renewal(slug, library string) *desk.SetFAQ {
 	}}
 }
 
-// Leads write their own library's FAQs, and nobody else's. The shared ones answer everybody's
-// patrons, so that they are up to the administrators.
+// Leads can edit only their own library's FAQs. Shared FAQs apply to all patrons, so only admins can
+// edit them.
 func TestLeadsWriteTheirLibrarysFAQs(t *testing.T) {
 	s := newConsortium(t)
 	s.do(staffOf("nora"), renewal("north-renew", "north"))
@@ -45,13 +45,14 @@ func TestLeadsWriteTheirLibrarysFAQs(t *testing.T) {
 		}
 	})
 
-	// Once the library is gone its FAQs wait for somebody to decide on them.
+	// The FAQs of a removed library await an admin's decision.
 	s.do(desk.Actor{Kind: desk.AdminKind}, &desk.RemoveLibrary{ID: "north"})
 	s.assertRefused(staffOf("sue"), renewal("north-renew", "south"), desk.NotAllowed)
 	s.do(desk.Actor{Kind: desk.AdminKind}, renewal("north-renew", "north"))
 }
 
-// ask opens a chat in which nobody at home takes the question, so that it rings for the backups as well.
+// ask opens a chat that the patron's library does not claim, so that it also rings for the fallback
+// staff.
 func (s *testStore) ask(patron, department string) uint64 {
 	s.t.Helper()
 	chat := s.do(desk.PatronActor(patron), &desk.OpenChat{
@@ -65,7 +66,7 @@ func (s *testStore) ask(patron, department string) uint64 {
 	return chat
 }
 
-// Whoever answers for another library is offered that library's FAQs in its chats, and their own
+// Staff who answer for another library are offered that library's FAQs in its chats, and their own
 // elsewhere.
 func TestFAQsFollowTheChat(t *testing.T) {
 	s := newConsortium(t)
@@ -82,7 +83,8 @@ func TestFAQsFollowTheChat(t *testing.T) {
 	})
 }
 
-// At term's end each director sees give and take, months after the chats have lost the patrons' words.
+// Each library's statistics show the help given and received, even after retention has masked the
+// chats.
 func TestStatisticsCountPartnerHelp(t *testing.T) {
 	testenv.SkipIfShort(t)
 	s := newConsortium(t)
@@ -150,7 +152,7 @@ func TestPatronsAreToldOfPartners(t *testing.T) {
 	})
 }
 
-// What patrons look for in vain is known where they looked.
+// A search without results is visible only in the library where it was made.
 func TestFAQMissesAreScopedToLibrary(t *testing.T) {
 	s := newConsortium(t)
 	for _, x := range []desk.CountFAQMiss{{Query: "piano", Library: "north"}, {Query: "sauna", Library: "south"}, {Query: "kayaks"}, {Query: "skis", Library: "north"}, {Query: "skis", Library: "south"}} {

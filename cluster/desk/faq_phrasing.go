@@ -19,7 +19,7 @@ const (
 	PhrasingMined     PhrasingState = "mined" // proposed by an FAQScan, for no particular FAQ
 )
 
-// phrasingsIn selects the wordings in a state, oldest first.
+// phrasingsIn selects the phrasings in a state, oldest first.
 func phrasingsIn(state PhrasingState) Range {
 	return Range{Index: byTime, Prefix: string(key("").word(string(state)))}
 }
@@ -30,12 +30,12 @@ func phrasingsIn(state PhrasingState) Range {
 type Phrasing struct {
 	Slug    string // the FAQ; "" = none in particular
 	Number  uint64 // the chat or ticket in which it was asked; 0 = it was a search
-	Entry   uint64 // number of the question's last line in the chat, or entry in the ticket
+	Entry   uint64 // number of the question's last message in the chat, or entry in the ticket
 	Query   string // the search, as in FAQMiss
 	Count   uint64 // Count and Last are those of the FAQMiss it replaces; 0 = the FAQMiss still exists
 	Last    Time
 	State   PhrasingState
-	Text    string // the wording added to the FAQ
+	Text    string // the phrasing added to the FAQ
 	By      string `departure:"history"` // who added or dismissed it
 	At      Time   // when it was proposed
 	Settled Time   // when it was added or dismissed
@@ -48,7 +48,7 @@ type Phrasing struct {
 	Draft    bool   `since:"7"`
 }
 
-// Target returns the slug of the FAQ that the wording is proposed for, or was added to.
+// Target returns the slug of the FAQ that the phrasing is proposed for, or was added to.
 func (w *Phrasing) Target() string { return cmp.Or(w.To, w.Slug) }
 
 func (w *Phrasing) pending() bool { return w.State == PhrasingProposed || w.State == PhrasingMined }
@@ -64,13 +64,13 @@ func (w *Phrasing) entries() []IndexEntry {
 	}
 }
 
-// Limits on wordings.
+// Limits on phrasings.
 const (
 	MaxPhrasings     = 10   // per FAQ for AddPhrasing; SetFAQ accepts twice as many, for imports
 	maxPhrasingsKept = 1000 // in each state; the oldest is dropped first
 )
 
-// savePhrasing stores a wording in a new state, and drops the oldest one in that state if there are
+// savePhrasing stores a phrasing in a new state, and drops the oldest one in that state if there are
 // too many.
 func (s *state) savePhrasing(w *Phrasing) {
 	put(s, w)
@@ -81,13 +81,13 @@ func (s *state) savePhrasing(w *Phrasing) {
 	}
 }
 
-// ProposePhrasing proposes a question that staff answered with an FAQ as another wording of it.
-// Nodes send it when they see the answer. Nothing is proposed twice, or from a chat that isn't
+// ProposePhrasing proposes a question that staff answered with an FAQ as an alternative phrasing of
+// it. Nodes send it when they see the answer. Nothing is proposed twice, or from a chat that isn't
 // stored.
 type ProposePhrasing struct {
 	Slug   string
 	Number uint64 // chat or ticket
-	Entry  uint64 // line or entry
+	Entry  uint64 // message or entry
 }
 
 func (x *ProposePhrasing) apply(s *state) (Result, error) {
@@ -115,7 +115,7 @@ type PhrasingSource struct {
 	Query  string
 }
 
-// Source returns the wording's identifier.
+// Source returns the phrasing's identifier.
 func (w *Phrasing) Source() PhrasingSource { return PhrasingSource{w.Slug, w.Number, w.Query} }
 
 // Mined reports whether an FAQScan found the question.
@@ -123,8 +123,8 @@ func (x PhrasingSource) Mined() bool { return x.Slug == "" && x.Number != 0 }
 
 func (x PhrasingSource) key() key { return key("").word(x.Slug).num(x.Number).word(x.Query) }
 
-// phrasingToSettle authorizes adding or dismissing a wording, and returns it with By and Settled set. For a
-// search it creates the wording. The caller stores it.
+// phrasingToSettle authorizes adding or dismissing a phrasing, and returns it with By and Settled set.
+// For a search it creates the phrasing. The caller stores it.
 func (s *state) phrasingToSettle(x PhrasingSource) (*Phrasing, error) {
 	if err := s.authorizeFAQs(); err != nil {
 		return nil, err
@@ -188,7 +188,7 @@ func (s *state) mayHandleMiss(libraries []string) bool {
 	return mayReadMiss(s.tx, s.actor(), libraries)
 }
 
-// takeMiss removes a wording's search from the list of searches without results. It stays on the
+// takeMiss removes a phrasing's search from the list of searches without results. It stays on the
 // lists of other libraries.
 func (s *state) takeMiss(w *Phrasing) {
 	m := get[FAQMiss](s, missKey(w.Query))
@@ -225,13 +225,13 @@ func (s *state) restoreMiss(w *Phrasing) {
 	put(s, m)
 }
 
-// AddPhrasing accepts a wording and adds Text to the FAQ's alternative phrasings. If the FAQ already
+// AddPhrasing accepts a Phrasing and adds Text to the FAQ's alternative phrasings. If the FAQ already
 // has MaxPhrasings and none is replaced, it fails with Busy (Field "also").
 type AddPhrasing struct {
 	Source PhrasingSource
 	Text   string
 
-	To      string `since:"7"` // the FAQ, if it isn't ReadTx.Slug
+	To      string `since:"7"` // the FAQ, if it isn't Source.Slug
 	Replace string `since:"7"` // a phrasing to remove if the FAQ is full
 
 	// Draft creates To instead, as a draft of Library with Text as its question.
@@ -307,8 +307,8 @@ func (s *state) savePhrasings(faq *FAQ) Result {
 	return s.faqChanged(faq.Slug)
 }
 
-// DismissPhrasing records that a question isn't another wording of an FAQ. A search stays on the
-// list of searches without results, unless the slug is empty: then no FAQ needs to answer it.
+// DismissPhrasing records that a question isn't an alternative phrasing of an FAQ. A search stays on
+// the list of searches without results, unless the slug is empty: then no FAQ needs to answer it.
 type DismissPhrasing struct{ Source PhrasingSource }
 
 func (x *DismissPhrasing) apply(s *state) (Result, error) {

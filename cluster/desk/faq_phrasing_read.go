@@ -18,14 +18,14 @@ type ProposedPhrasing struct {
 	Ticket   bool   // Number refers to a ticket, not a chat
 }
 
-// PhrasingFilter selects proposed wordings.
+// PhrasingFilter selects proposed phrasings.
 type PhrasingFilter struct {
 	Slug   string    // "" = all FAQs
-	Before *Phrasing // start after this wording, the last of the previous page
+	Before *Phrasing // start after this phrasing, the last of the previous page
 	Limit  int       // 0 = 20
 }
 
-// phrasingPageSize is how many wordings are read at once.
+// phrasingPageSize is how many phrasings are read at once.
 const phrasingPageSize = 50
 
 // ProposedPhrasings lists proposed alternative phrasings, newest first. It requires WriteFAQ, and
@@ -62,7 +62,7 @@ func (r Reader) ProposedPhrasings(f PhrasingFilter) (out []ProposedPhrasing) {
 	return out
 }
 
-// LastPhrasing returns the wording that the actor added or dismissed last, or NotFound.
+// LastPhrasing returns the phrasing that the actor added or dismissed last, or NotFound.
 func (r Reader) LastPhrasing() (last *Phrasing, err error) {
 	for _, state := range []PhrasingState{PhrasingAdded, PhrasingDismissed} {
 		found := scan[Phrasing](r.src, Range{
@@ -84,7 +84,7 @@ func (r Reader) LastPhrasing() (last *Phrasing, err error) {
 	return last, nil
 }
 
-// DismissedFor reports whether staff have dismissed a search as a wording of an FAQ.
+// DismissedFor reports whether staff have dismissed a search as a phrasing of an FAQ.
 func (r Reader) DismissedFor(slug, query string) bool {
 	w := load[Phrasing](r.src, PhrasingSource{Slug: slug, Query: query}.key())
 	return w != nil && w.State == PhrasingDismissed
@@ -100,7 +100,7 @@ func (r Reader) questionOf(w *Phrasing) ProposedPhrasing {
 	return ProposedPhrasing{Phrasing: *w, Question: r.askedInChat(w, chat)}
 }
 
-// questionLines is how many lines of a chat a question can span.
+// questionLines is how many messages of a chat a question can span.
 const questionLines = 5
 
 // askedInChat returns the phrasing for w. Mined questions may come from anonymised chats, which
@@ -125,8 +125,8 @@ func wasUrgent(src ReadTx, chat *Chat) bool {
 
 func (m *ChatMessage) isPatronText() bool { return m.From == FromPatron && m.Kind == TextMessage }
 
-// phrasingOf returns the question in the patron's consecutive lines up to last, without the names of
-// the people in the chat.
+// phrasingOf returns the question in the patron's consecutive messages up to last, without the names
+// of the people in the chat.
 func (r Reader) phrasingOf(chat *Chat, messages []*ChatMessage, last uint64) string {
 	text := ""
 	for _, m := range slices.Backward(messages) {

@@ -9,8 +9,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// A picture is kept as long as an answer shows it, and for some time after that, so that a change
-// can be undone.
+// A picture is kept as long as an answer uses it, and for some time after that, so that a change can
+// be undone.
 func TestPicturesOfFAQs(t *testing.T) {
 	s := newTestStore(t)
 	plan := s.upload(lena, "plan.png", 100)

@@ -16,8 +16,8 @@ const (
 	// MaxFAQProposals limits the pending proposals of one staff member.
 	MaxFAQProposals = 50
 
-	// ResultProposalDeleted is the Value of a reply if RedactChatMessage also deleted a proposal. Staff is
-	// then its author.
+	// ResultProposalDeleted is the Value of a result if RedactChatMessage also deleted a proposal.
+	// Staff is then its author.
 	ResultProposalDeleted = "proposal-deleted"
 )
 
@@ -122,8 +122,9 @@ func (r *eraser) scrubFAQProposal(p *FAQProposal) {
 	}
 }
 
-// redactFAQProposals removes a word, or a line if it is not nil, from the proposals of a chat and its
-// ticket. An edited copy of a line cannot be recognised, so a proposal that may have one is deleted.
+// redactFAQProposals removes a word, or a message if it is not nil, from the proposals of a chat and
+// its ticket. An edited copy of a message cannot be recognised, so a proposal that may have one is
+// deleted.
 func (s *state) redactFAQProposals(chat *Chat, message *ChatMessage, word mask.Phrase) (result Result) {
 	sources := []uint64{chat.Number}
 	if t := ticketOf(s.tx, chat.Number); t != nil {

@@ -12,7 +12,7 @@ import (
 // Suggestion is a question that a lead may add to an FAQ, or turn into a new one.
 type Suggestion struct {
 	PhrasingSource        // Slug is set if staff answered with that FAQ
-	Entry          uint64 // the question's line or ticket entry
+	Entry          uint64 // the question's message or ticket entry
 	Ticket         bool   // Number refers to a ticket, not a chat
 	Text           string // filtered by CleanPhrasing
 	Count          uint64 // how often it was asked; 0 if Slug is set
@@ -105,8 +105,8 @@ func (r Reader) ChatsBefore(number uint64, limit int) []*Chat {
 // openingMessages is how far into a chat OpeningQuestions looks.
 const openingMessages = 8
 
-// OpeningQuestions yields the patron's first turns in a chat, as the number of the last line and the
-// phrasing to suggest. It yields nothing for urgent, unstored, erased and practice chats.
+// OpeningQuestions yields the patron's first turns in a chat, as the number of the last message and
+// the phrasing to suggest. It yields nothing for urgent, unstored, erased and practice chats.
 func (r Reader) OpeningQuestions(chat *Chat) iter.Seq2[uint64, string] {
 	return func(yield func(uint64, string) bool) {
 		messages, err := r.ChatMessages(chat.Number, 0, openingMessages)

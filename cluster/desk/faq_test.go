@@ -12,7 +12,7 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// Nobody overwrites a change that they haven't seen.
+// Saving a stale version of an FAQ is refused.
 func TestSetFAQRejectsStaleVersion(t *testing.T) {
 	s := newTestStore(t)
 	version := func() (at desk.Time) {
@@ -45,8 +45,7 @@ func TestSetFAQRejectsStaleVersion(t *testing.T) {
 	must(t, set("Six.", 0))
 }
 
-// TestErasureReadsPhrasings: wordings are patrons' questions, so that a name may have been
-// overlooked in one.
+// Phrasings come from patrons' questions, so one may contain a name that staff overlooked.
 func TestErasureReadsPhrasings(t *testing.T) {
 	s := newTestStore(t)
 	s.do(lena, &desk.SetFAQ{FAQ: desk.FAQ{
@@ -110,7 +109,7 @@ func newPhrasingFixture(t *testing.T) (s *testStore, chat uint64) {
 	return s, chat
 }
 
-// proposed lists the wordings proposed to who for an FAQ, or for all FAQs if slug is empty.
+// proposed lists the phrasings proposed to who for an FAQ, or for all FAQs if slug is empty.
 func (s *testStore) proposed(who desk.Actor, slug string) (out []string) {
 	s.t.Helper()
 	s.view(who, func(r desk.Reader) {
@@ -122,7 +121,7 @@ func (s *testStore) proposed(who desk.Actor, slug string) (out []string) {
 	return out
 }
 
-// phrasings are an FAQ's other wordings.
+// phrasings returns an FAQ's alternative phrasings.
 func (s *testStore) phrasings(slug string) (out []string) {
 	s.t.Helper()
 	s.view(lena, func(r desk.Reader) {
@@ -152,8 +151,8 @@ func assertStrings(t *testing.T, what string, got []string, want ...string) {
 	}
 }
 
-// TestQuestionsBecomePhrasings: what staff answered with an FAQ is proposed for it, without what
-// tells who asked, and can be added, dismissed and restored.
+// A question that staff answered with an FAQ is proposed for it, without identifying details. It can
+// be added, dismissed and restored.
 func TestQuestionsBecomePhrasings(t *testing.T) {
 	s, chat := newPhrasingFixture(t)
 	const proposal = "renew: My card is. Can keep her books until 9 a.m. on Friday?"
@@ -192,8 +191,8 @@ func TestQuestionsBecomePhrasings(t *testing.T) {
 	assertStrings(t, "after the chat was erased", s.proposed(lena, "renew"))
 }
 
-// TestSearchesBecomePhrasings: a search in vain leaves its list when it is added or dismissed for
-// all, and comes back when that is undone.
+// A search without results leaves its list when it is added to an FAQ or dismissed for all, and
+// returns when that is undone.
 func TestSearchesBecomePhrasings(t *testing.T) {
 	s, _ := newPhrasingFixture(t)
 	for range 3 {
@@ -225,7 +224,7 @@ func TestSearchesBecomePhrasings(t *testing.T) {
 	assertStrings(t, "in vain after that was undone", s.misses(), "keep it longer 4")
 }
 
-// TestAnFAQTakesTenPhrasings: more of them make it fit everything.
+// An FAQ with too many phrasings would match every search.
 func TestAnFAQTakesTenPhrasings(t *testing.T) {
 	s, chat := newPhrasingFixture(t)
 	source := desk.PhrasingSource{Slug: "renew", Number: chat}
@@ -242,8 +241,7 @@ func TestAnFAQTakesTenPhrasings(t *testing.T) {
 	assertStrings(t, "wordings after undoing", s.phrasings("renew"), faq.Also...)
 }
 
-// TestTicketsBecomePhrasings: the question in a ticket is proposed too, and nothing of a chat that
-// isn't kept.
+// A ticket's question is proposed too, but nothing from a NoStore chat.
 func TestTicketsBecomePhrasings(t *testing.T) {
 	s, _ := newPhrasingFixture(t)
 	ticket := s.do(ana, &desk.OpenTicket{

@@ -13,8 +13,8 @@ func (f feature) enabledAt(level uint64) bool { return level >= uint64(f) }
 
 // Level 17 is not released yet, so new features go here.
 const (
-	// featureUnseenLines emails the staff lines that the widget has received but not displayed, and adds
-	// Ticket.Quiet. Nothing is emailed to a banned patron.
+	// featureUnseenLines emails the staff messages that the widget has received but not displayed, and
+	// adds Ticket.Quiet. Nothing is emailed to a banned patron.
 	featureUnseenLines feature = level17
 
 	// featureDeletedFAQsStay refuses to save an edit of an FAQ that was deleted meanwhile.

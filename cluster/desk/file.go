@@ -34,9 +34,9 @@ type File struct {
 	Size          uint64 // bytes
 	Owner         string `departure:"history"` // account that uploaded it; "" = the patron
 	Chat          uint64 // 0 = not sent in a chat
-	MessageNumber uint64 // its line in the chat
+	MessageNumber uint64 // its message in the chat
 	At            Time
-	Expires       Time // 0 = kept as long as its chat line, email reply or FAQ
+	Expires       Time // 0 = kept as long as its chat message, email reply or FAQ
 
 	StaffOnly bool `since:"7"` // an image of a staff-only FAQ, which the files host must not serve
 
@@ -134,7 +134,7 @@ func filesOf(src ReadTx, chat uint64) []*File {
 	return scan[File](src, Range{Index: byChat, Prefix: string(chatKey(chat))})
 }
 
-// fileOf returns the file of a line; nil if there is none.
+// fileOf returns the file of a message; nil if there is none.
 func fileOf(src ReadTx, chat, line uint64) *File {
 	return scanFirst[File](src, Range{Index: byChat, Prefix: string(chatMessageKey(chat, line))})
 }
@@ -148,7 +148,7 @@ func (r Reader) File(id string) (*File, error) {
 	return readOne[File](r, fileKey(id), FieldFile)
 }
 
-// ChatFiles lists the files of a chat in the order of their lines, including deleted ones.
+// ChatFiles lists the files of a chat in the order of their messages, including deleted ones.
 func (r Reader) ChatFiles(chat uint64) ([]*File, error) {
 	if _, lines, err := r.chat(chat); !lines {
 		return nil, err
@@ -156,7 +156,7 @@ func (r Reader) ChatFiles(chat uint64) ([]*File, error) {
 	return filesOf(r.src, chat), nil
 }
 
-// ChatMessageFile returns the file of a line of the kind FileMessage.
+// ChatMessageFile returns the file of a message of the kind FileMessage.
 func (r Reader) ChatMessageFile(chat, line uint64) (*File, error) {
 	if _, lines, err := r.chat(chat); !lines {
 		return nil, firstError(err, refuseField(NotFound, FieldFile))

@@ -89,7 +89,7 @@ func (s *state) ownUpload(id string) (*File, error) {
 }
 
 // PostFile sends a file in a chat. Its patron can send a new file; staff who own or have joined the
-// chat can also send an upload. The file becomes a line of the kind FileMessage, whose text is the
+// chat can also send an upload. The file becomes a message of the kind FileMessage, whose text is the
 // file's name; see Reader.ChatMessageFile. Too many or too large files for one chat are Busy (Field
 // "files").
 type PostFile struct {
@@ -104,7 +104,7 @@ type PostFile struct {
 	Type   string
 	Size   uint64
 	Resend string // as PostChatMessage.Resend
-	Text   string // text by staff, posted as a line before the file; "" = none
+	Text   string // text by staff, posted as a message before the file; "" = none
 }
 
 func (x *PostFile) fileHashes() []string { return []string{x.Hash} }
@@ -164,7 +164,7 @@ func (x *PostFile) apply(s *state) (Result, error) {
 	return result, err
 }
 
-// sendFile calls addChatMessage to post the line for a file, and links the file to that line.
+// sendFile calls addChatMessage to post the message for a file, and links the file to that message.
 func (s *state) sendFile(chat *Chat, x *PostFile, addChatMessage func(ChatMessage) (Result, error)) (Result, error) {
 	f, err := s.fileToSend(x)
 	if err != nil {
@@ -186,7 +186,7 @@ func (s *state) sendFile(chat *Chat, x *PostFile, addChatMessage func(ChatMessag
 	return result, nil
 }
 
-// fileToSend returns the File record for a new line. An upload that was already sent gets a new record.
+// fileToSend returns the File record for a new message. An upload that was already sent gets a new record.
 func (s *state) fileToSend(x *PostFile) (*File, error) {
 	hash := x.Hash
 	name := x.Name

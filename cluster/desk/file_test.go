@@ -121,7 +121,7 @@ func TestChatFileLimits(t *testing.T) {
 	}
 }
 
-// A retry comes over another node, which made another id. The record of the first attempt holds.
+// A retry through another node has another file ID. The first attempt's record is kept.
 func TestPostFileIsIdempotent(t *testing.T) {
 	s := claimed(t)
 	patron := desk.PatronActor("p1")
@@ -151,12 +151,12 @@ func TestPostFileIsIdempotent(t *testing.T) {
 		if _, err := r.ChatFiles(1); !errors.Is(err, &desk.Error{Code: desk.NotFound}) {
 			t.Errorf("another patron lists the files: %v", err)
 		}
-		_, err := r.File(first.File) // by its address
+		_, err := r.File(first.File) // by its URL
 		return err
 	}))
 }
 
-// At each command: bytes go exactly if a record has just stopped referring to them.
+// A command releases a file exactly when it removes the last reference to it.
 func TestFileReleasedWithLastReference(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		m := library(t)

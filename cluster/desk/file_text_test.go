@@ -11,7 +11,7 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// What staff say with a file is a line of its own before it, and both come or neither.
+// Text that staff send with a file becomes a separate message before it. Both are posted, or neither.
 func TestFileIsPostedWithText(t *testing.T) {
 	s := claimed(t)
 	ana := desk.StaffActor("ana", "x")

@@ -35,7 +35,7 @@ func ImportableChannels() []Channel {
 	return []Channel{ChannelChat, ChannelEmail, ChannelForm, ChannelSMS}
 }
 
-// ImportedMessage is a line of a Conversation.
+// ImportedMessage is a message of a Conversation.
 type ImportedMessage struct {
 	At   Time
 	From From
@@ -44,15 +44,15 @@ type ImportedMessage struct {
 	Text string
 }
 
-// ImportConversation imports a conversation, or more of its lines. It doesn't ring or send mail,
+// ImportConversation imports a conversation, or more of its messages. It doesn't ring or send mail,
 // but the search indexes it. Everything that identifies the patron is left out if the department's
 // retention period is over. A conversation that was imported before and then erased is Ended (Field
 // "erased").
 type ImportConversation struct {
 	Import string
 	At     uint64 // index of the conversation in the import
-	After  uint64 // lines imported so far
-	Last   bool   // these are its last lines
+	After  uint64 // messages imported so far
+	Last   bool   // these are its last messages
 	Conversation
 	Messages []ImportedMessage
 }
@@ -82,7 +82,7 @@ func (x *ImportConversation) apply(s *state) (Result, error) {
 
 	number := i.First + x.At
 	if x.After > 0 && isErased(s.tx, number) {
-		return Result{}, nil // it was erased after its first lines were imported
+		return Result{}, nil // it was erased after its first messages were imported
 	}
 	if x.After == 0 {
 		if erased := erasedImport(s.tx, i.Kind, &x.Conversation); erased != 0 && erased != number {
@@ -104,7 +104,7 @@ func (x *ImportConversation) apply(s *state) (Result, error) {
 		return Result{}, nil // a duplicate command
 	}
 
-	s.meta.Seq += e.N // reserve a seq per line; one event announces them all
+	s.meta.Seq += e.N // reserve a seq per message; one event announces them all
 	result := s.emit(e)
 	s.recordImported(i, number, &x.Conversation, x.Last)
 	return result, nil
@@ -200,8 +200,8 @@ func (x *ImportConversation) masked(d *Department, level uint64) *ImportConversa
 // importedToken takes the place of the patron's token in imported chats.
 const importedToken = "imported"
 
-// storeChat appends the lines to their chat, with seqs starting at seq. It returns false if x.After
-// doesn't match the lines already stored. ended is the value of x.Ended before masking.
+// storeChat appends the messages to their chat, with seqs starting at seq. It returns false if x.After
+// doesn't match the messages already stored. ended is the value of x.Ended before masking.
 func (x *ImportConversation) storeChat(s *state, number, seq uint64, ended Time) bool {
 	chat := loadOr(s.tx, x.newChat(s, number, ended))
 	if x.After != chat.MessageCount {

@@ -33,7 +33,7 @@ func (r Reader) ErasedImport(kind ImportKind, c *Conversation) uint64 {
 		return 0
 	}
 
-	// sharingRef stops at maxJoinsPerRef, which a DeskID that is reused every day exceeds.
+	// sharingRef stops at maxJoinsPerRef, which an ID that is reused every day exceeds.
 	var candidates []*importOrigin
 	for _, e := range sourceEntries(c.Refs, c.Opened) {
 		candidates = append(candidates, scan[importOrigin](r.src, Range{Index: bySource, Prefix: e.Value})...)

@@ -105,7 +105,7 @@ func (x *ImportSavedReply) apply(s *state) (Result, error) {
 // auditReplies is the AuditEntry.Of for shared saved replies. Each import is logged once.
 const auditReplies = "canned replies"
 
-// UndoImportItems undoes one batch of an import of staff or saved replies. The reply's Value is
+// UndoImportItems undoes one batch of an import of staff or saved replies. The result's Value is
 // "more" if others remain. Items changed or used since the import are skipped.
 type UndoImportItems struct{ Import string }
 
@@ -197,8 +197,8 @@ func hasUsedAccount(src ReadTx, account string) bool {
 		scanFirst[Identity](src, indexed) != nil || len(sessionsOf(src, account)) > 0
 }
 
-// referencedStaff returns the accounts that have shifts, are a department's backups, or are contacts for
-// urgent chats.
+// referencedStaff returns the accounts that have shifts, are a department's fallbacks, or are contacts
+// for urgent chats.
 func (s *state) referencedStaff() []string {
 	named := urgentContacts(s.tx)
 	for _, r := range find[Rota](s, Range{}) {

@@ -13,8 +13,8 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// TestAnImportOfPeopleCanBeUndone: who was added goes, so that a better file can be read, but for
-// whom somebody has changed, and who has a password, a device or a shift.
+// An undo removes the added staff, so that a corrected file can be imported. It keeps accounts that
+// were edited, or that have a password, a device or a shift.
 func TestAnImportOfPeopleCanBeUndone(t *testing.T) {
 	s := desktest.NewCurrentStore()
 	must(t, s.Library())
@@ -40,13 +40,13 @@ func TestAnImportOfPeopleCanBeUndone(t *testing.T) {
 	}
 	before := accounts()
 	people := []string{"renamed", "signed-in", "on-a-shift", "unused"}
-	for i := range 220 { // more than one step undoes
+	for i := range 220 { // more than one undo batch
 		people = append(people, fmt.Sprint("p", i))
 	}
 	for _, a := range people {
 		must(t, s.Admin(&desk.ImportStaff{Import: "1", Staff: person(a)}))
 	}
-	must(t, s.Admin(&desk.ImportStaff{Import: "1", Staff: person("unused")})) // it comes twice
+	must(t, s.Admin(&desk.ImportStaff{Import: "1", Staff: person("unused")})) // it occurs twice
 	assertErrorCode(t, "another import adds them again", s.Admin(&desk.ImportStaff{Import: "2", Staff: person("unused")}), desk.Exists)
 	changed := person("renamed")
 	changed.Name = "Somebody"
@@ -84,8 +84,8 @@ func undoItems(t *testing.T, s *desktest.Store, who desk.Actor) (steps int) {
 	return steps
 }
 
-// TestAnImportOfRepliesCanBeUndone: new ones go, changed ones say what they said before, and what
-// somebody has changed since stays. The audit log tells of both.
+// An undo removes new saved replies and restores changed ones. Those that were edited since the import
+// stay. Both the import and the undo are audited.
 func TestAnImportOfRepliesCanBeUndone(t *testing.T) {
 	s := desktest.NewCurrentStore()
 	must(t, s.Library())

@@ -31,10 +31,10 @@ func mayJoinIn(src ReadTx, who AccessSubject, department string) bool {
 	return Can(who, ImportInto, loadOr(src, &Department{ID: department}).importObject())
 }
 
-// recordImported counts a conversation whose lines have just been stored, and records its origin. After
-// the last lines, it joins it.
+// recordImported counts a conversation whose messages have just been stored, and records its origin.
+// After the last messages, it joins it.
 func (s *state) recordImported(i *Import, number uint64, c *Conversation, last bool) {
-	if get[importOrigin](s, chatKey(number)) == nil { // these are its first lines
+	if get[importOrigin](s, chatKey(number)) == nil { // these are its first messages
 		i.Done++
 		put(s, i)
 	}

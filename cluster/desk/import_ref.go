@@ -51,7 +51,7 @@ type importOrigin struct {
 	Department string `departure:"history"` // that it was imported into
 	Opened     Time
 	Refs       []SourceRef
-	Partial    bool `since:"9"` // its last lines are missing, so it is neither joined nor a repeat
+	Partial    bool `since:"9"` // its last messages are missing, so it is neither joined nor a repeat
 	Redacted   bool `since:"9"` // redaction or erasure has removed text that its row still has
 }
 

@@ -9,7 +9,8 @@ import (
 )
 
 // FirstImportedAs returns the lowest number of a chat or ticket of c's library that was imported with
-// c's start time and all the refs of a DeskID, or 0. It requires the permission to import into c's department.
+// c's start time and all the refs of an ID, or 0. It requires the permission to import into c's
+// department.
 func (r Reader) FirstImportedAs(kind ImportKind, c *Conversation, id []SourceRef) uint64 {
 	if len(id) == 0 || !mayJoinIn(r.src, *r.who, c.Department) {
 		return 0
@@ -30,14 +31,14 @@ func (r Reader) FirstImportedAs(kind ImportKind, c *Conversation, id []SourceRef
 }
 
 // ImportedStarts returns the start times, within a window around c's, of the chats and tickets of c's
-// library that may have a DeskID, in ascending order. If very many have it, it returns the first ones and those
-// of c's minute. It requires the permission to import into c's department.
+// library that may have an ID, in ascending order. If very many have it, it returns the first ones and
+// those of c's minute. It requires the permission to import into c's department.
 func (r Reader) ImportedStarts(c *Conversation, id []SourceRef, window time.Duration) (starts []Time) {
 	if len(id) == 0 || !mayJoinIn(r.src, *r.who, c.Department) {
 		return nil
 	}
 
-	prefix := key("").num(uint64(id[len(id)-1])) // the first part of a DeskID is often common to all
+	prefix := key("").num(uint64(id[len(id)-1])) // the first part of an ID is often common to all
 	collect := func(from, to Time) (complete bool) {
 		seen := 0
 		after := string(prefix.num(uint64(max(0, from-1))))

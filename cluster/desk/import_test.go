@@ -127,8 +127,8 @@ func openChat(f *importFixture, patron string) {
 	must(f.T, err)
 }
 
-// TestImportChats: they keep their dates, say nothing of their patrons beyond the term, are counted
-// and found by date beside the desk's own, and tell nobody.
+// Imported chats keep their dates, are masked if past the retention period, are counted and found by
+// date beside the desk's own, and cause no notifications.
 func TestImportChats(t *testing.T) {
 	f := newImportFixture(t)
 	openChat(f, "before")
@@ -187,7 +187,7 @@ func TestImportChats(t *testing.T) {
 	}))
 }
 
-// TestImportTickets: closed ones stay closed, and open ones wait for staff.
+// Closed tickets stay closed, and open ones wait for staff.
 func TestImportTickets(t *testing.T) {
 	f := newImportFixture(t)
 	f.begin("a", desk.ImportedTickets, 3)
@@ -233,8 +233,7 @@ func TestImportTickets(t *testing.T) {
 	}))
 }
 
-// TestAnImportOfChatsCanBeUndone: what somebody has worked on since stays, and nothing is taken
-// back after a day.
+// An undo keeps the conversations that staff have worked on since, and is refused after a day.
 func TestAnImportOfChatsCanBeUndone(t *testing.T) {
 	f := newImportFixture(t)
 	f.begin("a", desk.ImportedChats, 60)
@@ -265,8 +264,7 @@ func TestAnImportOfChatsCanBeUndone(t *testing.T) {
 	assertErrorCode(t, "a day later", err, desk.NotFound)
 }
 
-// TestImportValidation: a name that could become an account, a time to come, and departments that keep
-// nothing.
+// An import refuses a name that could become an account, a future time, and NoStore departments.
 func TestImportValidation(t *testing.T) {
 	f := newImportFixture(t)
 	f.begin("a", desk.ImportedChats, 1)
@@ -293,7 +291,7 @@ func TestImportValidation(t *testing.T) {
 	assertErrorCode(t, "an operator", err, desk.NotAllowed)
 }
 
-// TestErasureDropsUnstartedImports: they may speak of the person. An import that has begun goes on.
+// Unstarted imports may mention the person, so an erasure drops them. A running import continues.
 func TestErasureDropsUnstartedImports(t *testing.T) {
 	f := newImportFixture(t)
 	f.begin("begun", desk.ImportedChats, 1)
@@ -306,8 +304,7 @@ func TestErasureDropsUnstartedImports(t *testing.T) {
 	}
 }
 
-// TestAuditedImports: the audit log says who brought patrons and earlier chats in, and who took
-// them back.
+// The audit log records who imported patrons and chats, and who undid the import.
 func TestAuditedImports(t *testing.T) {
 	f := newImportFixture(t)
 	count := 0
@@ -338,8 +335,8 @@ func TestAuditedImports(t *testing.T) {
 	}
 }
 
-// An import is its uploader's and the administrators', in each of its steps, and it goes to
-// departments for which whoever has it done may write.
+// Only its uploader and admins can manage an import, at every step. It reaches only the departments
+// into which the person who starts it may import.
 func TestImportPermissions(t *testing.T) {
 	f := newImportFixture(t)
 	must(t, f.s.Admin(&desk.SetStaff{New: true, Staff: desk.Staff{
@@ -386,8 +383,8 @@ func TestImportPermissions(t *testing.T) {
 		refuses(leo, c, desk.NotFound, "import")
 	}
 
-	// What an administrator has chosen for the file isn't the uploader's to begin, and
-	// conversations go nowhere else than allowed.
+	// The uploader cannot start an import with departments that an admin chose, and conversations go
+	// only to allowed departments.
 	_, err = f.as(boss, set("digital"))
 	must(t, err)
 	refuses(lead, &desk.BeginImport{ID: "a"}, desk.NotAllowed, "department")
@@ -404,8 +401,8 @@ func TestImportPermissions(t *testing.T) {
 	f.node(&desk.EndImport{ID: "a", Left: 1})
 	refuses(leo, &desk.UndoImport{ID: "a"}, desk.NotFound, "import")
 
-	// The uploader has changed departments since: what is in the old one stays, until an
-	// administrator takes it back.
+	// The uploader has changed departments since. Conversations in the old one stay until an admin
+	// undoes the import.
 	undo := func(who desk.Actor) (left int) {
 		t.Helper()
 		_, err := f.as(who, &desk.UndoImport{ID: "a"})

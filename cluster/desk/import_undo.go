@@ -33,9 +33,9 @@ func (x *UndoImport) apply(s *state) (Result, error) {
 	return s.endImport(i), nil
 }
 
-// ContinueUndo removes one batch of an import's conversations. The reply's Value is "more" if
-// others remain. It skips conversations changed, redacted or erased since the import, and departments
-// for which the person who started the undo lacks permission.
+// ContinueUndo removes one batch of an import's conversations. The result's Value is "more" if others
+// remain. It skips conversations changed, redacted or erased since the import, and departments for
+// which the person who started the undo lacks permission.
 type ContinueUndo struct{ ID string }
 
 func (x *ContinueUndo) apply(s *state) (Result, error) {
@@ -80,7 +80,7 @@ func (s *state) mayUndoIn(i *Import, department string) bool {
 	return d == nil || s.mayImportInto(i, d)
 }
 
-// removeImportedChat removes an imported chat, unless it has new lines, has or awaits a ticket, or is urgent.
+// removeImportedChat removes an imported chat, unless it has new messages, has or awaits a ticket, or is urgent.
 func (s *state) removeImportedChat(i *Import, number uint64) {
 	chat := get[Chat](s, chatKey(number))
 	if chat == nil || !s.mayUndoIn(i, chat.Department) {

@@ -22,9 +22,9 @@ const (
 // RaiseLevel raises the desk's feature level once every node supports the new one. A node that
 // doesn't support it must stop. RaiseLevel{Floor} is a new desk's first command.
 //
-// A desk leaves Floor only when the background migrations up to that level are complete, so that
-// the next release need not know them. RaiseLevel does a limited part of that work. If more remains,
-// the level stays, the reply's Value is "more", and the command must be repeated.
+// A desk leaves Floor only when the background migrations up to that level are complete, so that the
+// next release need not know them. RaiseLevel does a limited part of that work. If more remains, the
+// level stays, the result's Value is "more", and the command must be repeated.
 type RaiseLevel struct{ Level uint64 }
 
 // raiseBatches is how many batches of background migrations one RaiseLevel runs at most.

@@ -10,8 +10,8 @@ import (
 	"unicode/utf8"
 )
 
-// Library is a tenant of a shared desk. Its own staff answer first, and other libraries' staff help
-// as backups. Those can read only the chats that they answered themselves. Departments without a
+// Library is a tenant of a shared desk. Its own staff answer first, and other libraries' staff help as
+// fallbacks. Those can read only the chats that they answered themselves. Departments without a
 // library belong to the whole desk, and a desk without libraries has no tenant isolation. See
 // library_tenant_scope.go for the rules.
 type Library struct {
@@ -39,7 +39,7 @@ type Library struct {
 // The limits of a library.
 const (
 	maxLibraries      = MaxDepartments
-	MaxLibraryProfile = 10_000 // characters in Card, and in Synonyms
+	MaxLibraryProfile = 10_000 // characters in Profile, and in Synonyms
 	maxContacts       = 20
 )
 
@@ -61,7 +61,7 @@ func (l *Library) entries() []IndexEntry {
 	return out
 }
 
-// partnersOf returns the backup departments of a library's department. They cover it while it is
+// partnersOf returns the fallback departments of a library's department. They cover it while it is
 // closed and ring for its unclaimed chats, with their own staff only. Departments outside a library
 // have no partners.
 func partnersOf(src ReadTx, d *Department) (out []*Department) {
@@ -110,8 +110,8 @@ func (s *state) mayKeepTicket(account string, t *Ticket) bool {
 	return p.worksAs(RoleOperator) && !isPartner(s.tx, p, t.Department) && !s.lockedOut(account, t)
 }
 
-// backupDepartment resolves a "#id" backup to its department, with AnsweredBy and Fallbacks cleared.
-// It returns nil if the backup is an account.
+// backupDepartment resolves a "#id" fallback to its department, with AnsweredBy and Fallbacks cleared.
+// It returns nil if the fallback is an account.
 func backupDepartment(src ReadTx, backup string) *Department {
 	id, ok := strings.CutPrefix(backup, "#")
 	if !ok {
@@ -127,9 +127,9 @@ func backupDepartment(src ReadTx, backup string) *Department {
 }
 
 // SetLibrary creates or updates a library. Its leads can change settings such as the profile,
-// appearance and backup delay. Only admins can create or rename a library or change its
-// departments. An edited profile counts as confirmed. An added department, which must belong to no
-// library or to a removed one, brings its chats and tickets along.
+// appearance and fallback delay. Only admins can create or rename a library or change its departments.
+// An edited profile counts as confirmed. An added department, which must belong to no library or to a
+// removed one, brings its chats and tickets along.
 type SetLibrary struct {
 	Library Library
 	Adopt   bool `since:"5"` // take over the desk-wide FAQs, saved replies and patron directory
@@ -285,7 +285,7 @@ func (x *ConfirmLibraryProfile) apply(s *state) (Result, error) {
 	return s.libraryChanged(l), nil
 }
 
-// Libraries lists all libraries, including removed ones, sorted by ID. Card is empty unless the
+// Libraries lists all libraries, including removed ones, sorted by ID. Profile is empty unless the
 // actor may answer that library's chats.
 func (r Reader) Libraries() []*Library {
 	all := scan[Library](r.src, Range{})
@@ -320,7 +320,7 @@ func (r Reader) LibraryName(department string) string {
 }
 
 // LibraryOfChat returns the library of a chat or ticket that the actor may read, or nil if it has
-// none. Card is also included if the actor may write to that patron.
+// none. Profile is also included if the actor may write to that patron.
 func (r Reader) LibraryOfChat(number uint64) (*Library, error) {
 	department := r.departmentOf(number)
 	if department == "" {
@@ -349,7 +349,7 @@ func (r Reader) LibrariesOf(account string) ([]*Library, error) {
 }
 
 // answeringObject returns an authorization object that covers everyone who may answer the library's
-// chats: its own staff and its backups.
+// chats: its own staff and its fallbacks.
 func (l *Library) answeringObject(src ReadTx) AccessObject {
 	o := l.object()
 	for _, id := range l.Departments {
@@ -371,14 +371,14 @@ func (l *Library) answeringObject(src ReadTx) AccessObject {
 	return o
 }
 
-// hideProfile clears l.Card unless the actor may read it. l may be nil.
+// hideProfile clears l.Profile unless the actor may read it. l may be nil.
 func (r Reader) hideProfile(l *Library) {
 	if l == nil || l.Profile == "" {
 		return
 	}
 
 	var o AccessObject
-	if r.who.Kind == StaffKind { // backups matter only for staff
+	if r.who.Kind == StaffKind { // fallbacks matter only for staff
 		o = l.answeringObject(r.src)
 	}
 	if !Can(*r.who, ReadLibraryProfile, o) {

@@ -16,9 +16,9 @@ func (x *libraryLink) table() Table { return "librarylink" }
 func (x *libraryLink) key() key     { return "link" }
 
 // OpenComponentLink records that a node has opened the component link. If the previous link broke,
-// staff messages may have been lost silently. In that case it emits ComponentLinkRestored for each claimed
-// chat, with the last staff line that arrived; linkLost rejects any that the old node proposes
-// later. A stale Term is a Conflict.
+// staff messages may have been lost silently. In that case it emits ComponentLinkRestored for each
+// claimed chat, with the last staff message that arrived; linkLost rejects any that the old node
+// proposes later. A stale Term is a Conflict.
 type OpenComponentLink struct {
 	Node  string
 	Lost  Time     // ignored; old logs contain it
@@ -70,7 +70,7 @@ func (s *state) emitLinkRestored(chat *Chat) Result {
 }
 
 // linkLost reports whether the command came over the component link through a node that no longer
-// holds it. Such a command could be a duplicate: staff were shown which lines arrived, and resend
+// holds it. Such a command could be a duplicate: staff were shown which messages arrived, and resend
 // the rest.
 func (s *state) linkLost() bool {
 	if s.env.Actor.Session == "" {
@@ -92,8 +92,8 @@ func (r Reader) ComponentLinkBrokeAgain(e Event) bool {
 	return l != nil && l.Restored > e.At
 }
 
-// lastMessages returns a chat's newest line and newest staff line, ignoring notes and system lines.
-// Either may be nil.
+// lastMessages returns a chat's newest message and newest staff message, ignoring notes and system
+// messages. Either may be nil.
 func lastMessages(src ReadTx, chat uint64) (newest, staff *ChatMessage) {
 	for m := range messagesBack(src, chat) {
 		if m.Kind == NoteMessage || m.From == FromSystem {

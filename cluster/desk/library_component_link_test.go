@@ -12,8 +12,8 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// After a break, staff learn in each chat where something may be lost which of their lines the
-// patron has: after every break, and nowhere else.
+// After every break of the link, staff learn which of their messages arrived, in exactly the chats
+// where one may have been lost.
 func TestLibraryLink(t *testing.T) {
 	s := desktest.NewCurrentStore()
 	must(t, s.Library())
@@ -32,7 +32,7 @@ func TestLibraryLink(t *testing.T) {
 		return do(by, &desk.PostChatMessage{Chat: chat, ID: text, Kind: desk.TextMessage, Text: text}).MessageNumber
 	}
 	seen := uint64(0)
-	// told returns the lines that staff were told of since the last call, as chat:line.
+	// told returns the messages reported to staff since the last call, as chat:message.
 	told := func() (out []string) {
 		t.Helper()
 		must(t, s.Read(func(src desk.ReadTx) error {
@@ -73,7 +73,8 @@ func TestLibraryLink(t *testing.T) {
 	do(n1, &desk.OpenComponentLink{Node: "n1", Lost: s.Now()})
 	check("the last one ended in good order")
 
-	// In chat 1 and 3 patrons wait for an answer; in 2 nothing was said lately, but somebody was typing.
+	// Patrons wait for an answer in chats 1 and 3. Chat 2 has no recent message, but staff were
+	// typing.
 	typed := []desk.Typing{{Chat: 2, At: s.Now()}}
 	do(n0, &desk.OpenComponentLink{Node: "n0", Lost: s.Now(), Typed: typed})
 	check("it broke", fmt.Sprintf("1:%d", answered), "2:2", "3:0")
@@ -89,8 +90,8 @@ func TestLibraryLink(t *testing.T) {
 	check("after a quiet time, only where a patron waits", "3:0")
 }
 
-// Who is connected with the library's own server gets fixed lines, unless they have chosen, or use
-// the desk's own server.
+// Staff on the library's XMPP server get chat slots, unless they have chosen a mode or use the
+// built-in server.
 func TestEnableSlots(t *testing.T) {
 	s := desktest.NewCurrentStore()
 	must(t, s.Library())

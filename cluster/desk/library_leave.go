@@ -62,7 +62,7 @@ func (x *RemoveLibrary) apply(s *state) (Result, error) {
 	return s.libraryChanged(l), nil
 }
 
-// endPartnerships removes a library from the group, and all backup relationships between it and others.
+// endPartnerships removes a library from the group, and all fallback relationships between it and others.
 func (s *state) endPartnerships(l *Library) {
 	inside := func(backup string) bool {
 		if id, ok := strings.CutPrefix(backup, "#"); ok {

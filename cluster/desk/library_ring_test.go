@@ -52,7 +52,7 @@ func connect(t *testing.T, s *testStore, accounts ...string) {
 	}
 }
 
-// Home comes first, and the partner never hears of a chat that home takes in time.
+// The patron's library rings first. The partner gets no event about a chat that it claims in time.
 func TestOwnLibraryRingsFirst(t *testing.T) {
 	s := newConsortium(t)
 	connect(t, s, "nils", "sam", "eve")
@@ -73,8 +73,8 @@ func TestOwnLibraryRingsFirst(t *testing.T) {
 	}
 }
 
-// After the library's own time the partner is rung, takes the chat and answers; a third library's
-// people hear nothing.
+// After the library's fallback timeout, the partner is rung, claims the chat and answers. A third
+// library's staff get no events.
 func TestPartnerAnswersIfOwnLibraryDoesNot(t *testing.T) {
 	for _, own := range []uint64{0, 25} {
 		s := newConsortium(t)
@@ -111,8 +111,8 @@ func TestPartnerAnswersIfOwnLibraryDoesNot(t *testing.T) {
 	}
 }
 
-// In the evening only the partner is on: chat is open and rings there at once. When the last of
-// them leaves, the library is closed.
+// If only the partner is on duty, chat is open and rings there at once. When its last operator leaves,
+// the library is closed.
 func TestAPartnerKeepsALibraryOpen(t *testing.T) {
 	s := newConsortium(t)
 	evening := desk.Interval{From: s.Now().Add(2 * time.Hour), To: s.Now().Add(3 * time.Hour)}
@@ -150,7 +150,7 @@ func TestAPartnerKeepsALibraryOpen(t *testing.T) {
 		Email:      "p2@patron.example",
 	})
 
-	// A partner keeps open who belongs to a library. Other departments open by their own hours only.
+	// Partners keep only a library's departments open. Other departments follow their own hours.
 	connect(t, s, "sue")
 	s.do(desk.Actor{Kind: desk.AdminKind}, &desk.RemoveLibrary{ID: "north"})
 	if v := s.northView(); v.State != desk.StateClosed {
@@ -158,8 +158,7 @@ func TestAPartnerKeepsALibraryOpen(t *testing.T) {
 	}
 }
 
-// Somebody waits for longer than the ladder has steps: whoever of the partners comes on duty then
-// is rung.
+// After the last escalation step, a waiting chat rings for partner staff who come on duty.
 func TestAPartnerWhoComesLateIsRung(t *testing.T) {
 	s := newConsortium(t)
 	connect(t, s, "nils")

@@ -18,8 +18,8 @@ func (s *testStore) chatNow(number uint64) (chat *desk.Chat) {
 	return chat
 }
 
-// Whoever claims, transfers, assigns and merges in whatever order: North's chat and its tickets
-// stay North's, North's lead reads them, and East, which is no partner, never does.
+// After claims, transfers, assignments and merges in any order, North's chat and its tickets stay
+// North's. North's lead can read them, and East, which is not a partner, never can.
 func TestNothingLeavesItsLibrary(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		s := newConsortium(t)
@@ -81,8 +81,8 @@ func TestNothingLeavesItsLibrary(t *testing.T) {
 	})
 }
 
-// A chat that is transferred across the border rings there first, then at home. Until somebody
-// takes it, they don't read what it is about.
+// A chat that is transferred to a partner library rings there first, then in its own. The partner's
+// staff cannot read it until they claim it.
 func TestTransferToPartnerLibrary(t *testing.T) {
 	s := newConsortium(t)
 	connect(t, s, "nils", "sue")
@@ -115,7 +115,7 @@ func TestTransferToPartnerLibrary(t *testing.T) {
 	})
 }
 
-// One list makes partners of all, and they are rung one library after the other.
+// The libraries in the group are all partners, and are rung one after the other.
 func TestAGroupRingsInItsOrder(t *testing.T) {
 	s := newConsortium(t)
 	s.do(byAdmin, &desk.SetDepartment{Department: desk.Department{ID: "north", Name: "North desk"}})
@@ -140,8 +140,8 @@ func TestAGroupRingsInItsOrder(t *testing.T) {
 	assertStrings(t, "after East has left they are", partners(), "south")
 }
 
-// A library's leads are its contacts until somebody of its own is chosen, and never another
-// library's people.
+// A library's leads are its contacts for urgent chats until it names one of its own staff. Another
+// library's staff never are.
 func TestALibraryHasItsOwnContacts(t *testing.T) {
 	s := newConsortium(t)
 	contacts := func() (got []string) {
@@ -161,7 +161,8 @@ func TestALibraryHasItsOwnContacts(t *testing.T) {
 	assertStrings(t, "once the library has left", contacts(), "nora")
 }
 
-// When a library leaves, what it had of a partner's goes home, and the figures keep what it gave.
+// When a library is removed, its partners' conversations return to them, and statistics keep the help
+// that it gave.
 func TestRemoveLibrary(t *testing.T) {
 	s, _ := answeredByPartner(t)
 	ticket := s.do(node, &desk.AskQuestion{
@@ -184,8 +185,7 @@ func TestRemoveLibrary(t *testing.T) {
 	})
 }
 
-// Nobody lets more be read than they read themselves, and only their own library's people are
-// theirs to disable.
+// Leads cannot grant more access than they have, and can disable only their own library's staff.
 func TestLeadIsLimitedToOwnDepartments(t *testing.T) {
 	s := newConsortium(t)
 	s.do(byAdmin, &desk.SetDepartment{Department: desk.Department{ID: "maps", Name: "Maps"}})
@@ -228,7 +228,8 @@ func TestALibraryChoosesWhatPatronsRead(t *testing.T) {
 	assertStrings(t, "by choice", names(), "Sam (South Library)", "Nils")
 }
 
-// What a desk had before stays in everybody's reach beside one library, and is given to one on purpose.
+// Desk-wide data stays available to all when a library is added, and moves to a library only on
+// request.
 func TestDeskWideData(t *testing.T) {
 	s := newTestStore(t)
 	s.do(byAdmin, &desk.SetPatrons{Hash: hash("a"), Count: 1, Size: 1})

@@ -11,7 +11,7 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// searches returns the searches without a result that somebody reads.
+// searches returns the searches without a result that an actor can read.
 func (s *testStore) searches(account string) (out []string) {
 	s.view(staffOf(account), func(r desk.Reader) {
 		for _, m := range r.FAQMisses(0) {
@@ -21,8 +21,8 @@ func (s *testStore) searches(account string) (out []string) {
 	return out
 }
 
-// A library's searches stay its own when a lead dismisses them and undoes that, and a neighbour's
-// list stays as it is.
+// Dismissing and restoring a search keeps it in its library, and does not change another library's
+// list.
 func TestSearchesStayWithTheirLibrary(t *testing.T) {
 	s := newConsortium(t)
 	for _, library := range []string{"north", "south"} {
@@ -49,8 +49,8 @@ func TestSearchesStayWithTheirLibrary(t *testing.T) {
 	seen("restored for all", "nora", "sue")
 }
 
-// An import of FAQs is undone neither by a neighbour who uses its id, nor by a lead who has left
-// the library.
+// Neither another library's lead who knows its ID, nor a lead who has left the library, can undo an
+// FAQ import.
 func TestUndoImportIsScopedToLibrary(t *testing.T) {
 	s := newConsortium(t)
 	first := feesFAQ("south")
@@ -63,8 +63,8 @@ func TestUndoImportIsScopedToLibrary(t *testing.T) {
 	s.assertRefused(staffOf("nora"), &desk.UndoFAQImport{Import: "2"}, desk.NotAllowed)
 }
 
-// The leads of a library that has the desk to itself keep the synonyms and the websites, until a
-// department outside it is added.
+// The leads of a desk's only library manage the synonyms and websites, until a department outside it
+// is added.
 func TestSoleLibraryManagesSharedData(t *testing.T) {
 	s := newTestStore(t)
 	s.do(byAdmin, &desk.SetLibrary{Library: desk.Library{ID: "ours", Name: "Ours", Departments: []string{"reference"}}})

@@ -30,10 +30,9 @@ const (
 	OtherLibrary                      // may not be given the library's chats or tickets
 )
 
-// TenantScope is the tenant scope of one department's patrons. It classifies staff and departments by
-// Side.
+// TenantScope classifies staff and departments by their Affiliation to one department's patrons.
 type TenantScope struct {
-	Partners []*Library // sorted by ID, with Card cleared
+	Partners []*Library // sorted by ID, with Profile cleared
 
 	library   *Library // nil = unrestricted
 	home      []string // departments
@@ -71,7 +70,7 @@ func tenantScopeOf(src ReadTx, department string) (b TenantScope) {
 // TenantScope returns the tenant scope of a department's patrons.
 func (r Reader) TenantScope(department string) TenantScope { return tenantScopeOf(r.src, department) }
 
-// Of returns the Side of a person who works in the given departments.
+// Of returns the Affiliation of a person who works in the given departments.
 func (b TenantScope) Of(departments ...string) Affiliation {
 	employs := func(l *Library) bool { return overlap(l.Departments, departments) }
 	switch {
@@ -83,7 +82,7 @@ func (b TenantScope) Of(departments ...string) Affiliation {
 	return PartnerLibrary
 }
 
-// OfStaff returns the Side of a staff member. Admins are always OwnLibrary.
+// OfStaff returns the Affiliation of a staff member. Admins are always OwnLibrary.
 func (b TenantScope) OfStaff(p *Staff) Affiliation {
 	if p.Role >= RoleAdmin {
 		return OwnLibrary
@@ -144,8 +143,8 @@ func (s *state) inDifferentLibraries(a, b string) bool {
 	return s.leavesLibrary(a, b) || s.leavesLibrary(b, a)
 }
 
-// checkTransferTarget refuses a transfer out of department from if the target account or department is a
-// Stranger. Either target may be empty.
+// checkTransferTarget refuses a transfer out of department from if the target account or department is
+// OtherLibrary. Either target may be empty.
 func (s *state) checkTransferTarget(from, account, department string) error {
 	if department != from && isArchived(s.tx, department) {
 		return refuseField(Invalid, FieldArchived)
@@ -208,13 +207,13 @@ func groupOf(src ReadTx, department string) (out []string) {
 	return out
 }
 
-// fallbacksOf returns a department's own backups, and those of the group after them.
+// fallbacksOf returns a department's own fallbacks, and those of the group after them.
 func fallbacksOf(src ReadTx, d *Department) []string {
 	return slices.Concat(d.Fallbacks, groupOf(src, d.ID))
 }
 
-// IsOnlyRungAsFallback reports whether who's only access to a chat is being rung as another library's backup.
-// Until they claim it, they see only its department, language and wait time.
+// IsOnlyRungAsFallback reports whether who's only access to a chat is being rung as another library's
+// fallback. Until they claim it, they see only its department, language and wait time.
 func IsOnlyRungAsFallback(who AccessSubject, o AccessObject) bool {
 	return who.Kind == StaffKind && o.Home != nil && !overlap(o.Home, who.Departments) && !Can(who, ReadChat, o)
 }
@@ -236,8 +235,8 @@ func (c *Chat) Unnamed() *Chat {
 	return &x
 }
 
-// recallTicket returns a ticket to its own department if its assignee or With department has become a
-// Stranger.
+// recallTicket returns a ticket to its own department if its assignee or With department has become
+// OtherLibrary.
 func (s *state) recallTicket(t *Ticket) {
 	if s.checkTransferTarget(t.Department, t.Assignee, t.With) != nil {
 		s.assign(t, "", t.Department)

@@ -12,8 +12,8 @@ import (
 
 const lateFee = "20 cents a day."
 
-// answeredByPartner is a chat with North that Sam of South has taken, answered and closed, while
-// nobody of North was there.
+// answeredByPartner is a chat with North that Sam of South claimed, answered and closed while North
+// had no staff on duty.
 func answeredByPartner(t *testing.T) (s *testStore, chat uint64) {
 	t.Helper()
 	s = newConsortium(t)
@@ -32,8 +32,8 @@ func answeredByPartner(t *testing.T) (s *testStore, chat uint64) {
 	return s, chat
 }
 
-// What a partner can't settle becomes a ticket of the patron's own library, which its people read
-// and answer; the partner can't.
+// A partner's ticket from a chat belongs to the patron's library. Its staff can read and answer the
+// ticket, and the partner cannot.
 func TestPartnerTicketStaysInPatronLibrary(t *testing.T) {
 	s, chat := answeredByPartner(t)
 	s.assertRefused(staffOf("sam"), &desk.OpenTicket{Chat: chat, Answer: "I'll find out."}, desk.NotAllowed)
@@ -69,7 +69,8 @@ func TestPartnerTicketStaysInPatronLibrary(t *testing.T) {
 	}
 }
 
-// A partner's last words reach a patron who has left by e-mail. That ticket stays at home, too.
+// A partner's reply to a patron who has left is emailed. That ticket also belongs to the patron's
+// library.
 func TestPartnerMailReplyStaysInPatronLibrary(t *testing.T) {
 	s, chat := answeredByPartner(t)
 	s.do(desk.PatronActor("p1"), &desk.LeaveChat{Chat: chat})
@@ -83,8 +84,8 @@ func TestPartnerMailReplyStaysInPatronLibrary(t *testing.T) {
 	})
 }
 
-// The partner rereads the chat that she answered, and nothing else of that library. A third
-// library's people find nothing of it.
+// A partner can reread the chat that she answered, and nothing else of that library. A third library's
+// staff cannot find it.
 func TestPartnerCanRereadOwnChat(t *testing.T) {
 	s, chat := answeredByPartner(t)
 	s.do(staffOf("sam"), &desk.CloseChat{Chat: chat})
@@ -126,7 +127,7 @@ func TestPartnerCanRereadOwnChat(t *testing.T) {
 	}
 }
 
-// A missed chat is the patron's own library's to follow up, whomever it has rung for.
+// Only the patron's library follows up a missed chat, even if it rang for partners.
 func TestMissedChatsAreHiddenFromPartners(t *testing.T) {
 	s := newConsortium(t)
 	connect(t, s, "sam")
@@ -179,7 +180,7 @@ func TestHelpCallRecipients(t *testing.T) {
 	s.do(staffOf("nora"), &desk.ResolveUrgent{Chat: chat})
 }
 
-// What leads share with everybody on other desks ends at their library's border here.
+// On a desk with libraries, what leads share is scoped to their own library.
 func TestLeadsWriteForTheirOwnLibrary(t *testing.T) {
 	s := newConsortium(t)
 	admin := desk.Actor{Kind: desk.AdminKind}

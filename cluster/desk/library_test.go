@@ -30,8 +30,8 @@ func (s *testStore) library(id string) (l desk.Library) {
 	return l
 }
 
-// Administrators say which libraries there are. Each one's leads decide on its card, its look and
-// its backups' time, and on nobody else's.
+// Only admins define libraries. Leads can set the profile, appearance and fallback timeout of their
+// own library only.
 func TestLeadsRunTheirLibrary(t *testing.T) {
 	s := newConsortium(t)
 	change := func(id string, f func(*desk.Library)) *desk.SetLibrary {
@@ -73,8 +73,8 @@ func TestLeadsRunTheirLibrary(t *testing.T) {
 	}
 }
 
-// A lead closes on 24 December and adds a colleague, without an admin. Nobody touches a neighbour's
-// hours or people, or makes an admin.
+// A lead can close on 24 December and add a colleague without an admin, but cannot change another
+// library's hours or staff, or create an admin.
 func TestALeadNeedsNoAdmin(t *testing.T) {
 	s := newConsortium(t)
 	nora := staffOf("nora")
@@ -115,12 +115,12 @@ func TestALeadNeedsNoAdmin(t *testing.T) {
 	}
 	s.assertRefused(staffOf("nils"), with(paul, func(p *desk.Staff) { p.Account = "pia" }), desk.NotAllowed)
 
-	// Elsewhere people are up to the administrators.
+	// Outside a library, only admins manage staff.
 	other := newTestStore(t)
 	other.assertRefused(lena, with(paul, func(p *desk.Staff) { p.Departments = []string{"reference"} }), desk.NotAllowed)
 }
 
-// The card is for whoever may answer the library's chats: its own people, and its backups.
+// The profile is visible to staff who may answer the library's chats: its own, and its fallback staff.
 func TestLibraryCardAccess(t *testing.T) {
 	s := newConsortium(t)
 	for account, want := range map[string]bool{"nils": true, "sam": true, "eve": false, "emil": false} {
@@ -144,8 +144,8 @@ func TestLibraryCardAccess(t *testing.T) {
 	})
 }
 
-// A department that answers for another one all the time reads everything there, so that ends at
-// the library's border.
+// A department in AnsweredBy can read everything in the other one, so both must be in the same
+// library.
 func TestAnsweredByCannotCrossLibraries(t *testing.T) {
 	s := newConsortium(t)
 	admin := desk.Actor{Kind: desk.AdminKind}
@@ -181,8 +181,8 @@ func TestCleanWebAddress(t *testing.T) {
 	}
 }
 
-// Twice a year each lead is asked to look through the card, also if the desk was off on that day,
-// until somebody confirms it.
+// Twice a year, leads are reminded to review the profile until it is confirmed, even if the desk was
+// down on that day.
 func TestLeadsAreRemindedOfTheCard(t *testing.T) {
 	s := newConsortium(t)
 	s.do(desk.Actor{Kind: desk.AdminKind}, &desk.SetStaff{Staff: desk.Staff{
