@@ -304,8 +304,8 @@ check: lint fresh vulns test-race test-integration other-day
 
 go:
 	@v=$$(cd / && GOTOOLCHAIN=local $(GO) version 2>/dev/null | sed -n 's/^go version go1\.\([0-9]*\).*/\1/p'); \
-	if [ "$${v:-0}" -lt 26 ]; then \
-		echo "refdesk needs Go 1.26 or newer, and Debian's own is older: get it from https://go.dev/dl/ and put its bin folder into PATH." >&2; exit 1; fi
+	if [ "$${v:-0}" -lt 27 ]; then \
+		echo "refdesk needs Go 1.27 or newer, and Debian's own is older: get it from https://go.dev/dl/ and put its bin folder into PATH." >&2; exit 1; fi
 
 clients:
 	@.ci/clients

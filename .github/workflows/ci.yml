@@ -15,7 +15,7 @@ jobs:
     timeout-minutes: 90
     # The integration tests install Debian packages, create network namespaces and mount file systems.
     container:
-      image: golang:1.26-bookworm
+      image: golang:1.27-bookworm
       options: --privileged --init
     steps:
       - uses: actions/checkout@v4
