@@ -9,6 +9,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/web/staff/form"
+	"refdesk/gateway/web/staff/session"
 )
 
 // departmentVersion is what a department's form was based on. The form submits it in the field "seen".
@@ -59,9 +60,12 @@ func (data *departmentData) rebase(rd desk.Reader, seen string) (conflicts bool,
 	dept.ReferenceTopics = stored.ReferenceTopics
 	dept.DirectionalTopics = stored.DirectionalTopics
 
+	if seen == "" {
+		return false, nil
+	}
 	version, ok := parseDepartmentVersion(seen)
 	if !ok {
-		return seen != "", nil
+		return false, session.OutdatedForm("seen")
 	}
 
 	dept.Tags, conflicts = version.rebaseTags(dept.Tags, stored)
