@@ -243,7 +243,7 @@ func (n *node) advance(ctx context.Context) (done bool, err error) {
 		if _, retry := errors.AsType[peerError](err); !retry || ctx.Err() != nil {
 			return false, err
 		}
-		n.log.Warn("the conversion was interrupted; trying again", "err", err)
+		n.log.Info("the other node changed or stopped answering; trying again", "err", err)
 	}
 
 	if s.action == awaitMajority {

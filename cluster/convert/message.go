@@ -14,11 +14,11 @@ const (
 	unchanged = "Nothing has changed yet on this node, and the old release still starts."
 
 	holdAdvice = "Remove the hold (the file named hold next to refdesk.toml, or hold = true in it) and restart the node. " +
-		"The conversion can't be rolled back; to keep a rollback, install " + consensus.FloorRelease + " first. " +
+		"The conversion can't be rolled back; to keep a rollback, first run " + consensus.FloorRelease + " on all nodes without a hold. " +
 		"To make a backup, run the old release."
 
-	lostVoterAdvice = "If a node is lost for good, run refdesk leave --node under the old release, " +
-		"or refdesk recover on the node with the longest log."
+	lostVoterAdvice = "If a node is lost for good but a majority is left, start the old release on those and run refdesk leave --node. " +
+		"Only without a majority, run refdesk recover on the node with the longest log."
 
 	tailAdvice = "Nothing was changed. Start the old release or " + consensus.FloorRelease +
 		" once on all nodes, wait until the desk serves, stop it, and upgrade again"
@@ -42,7 +42,7 @@ func describe(s step, level uint64) string {
 		return fmt.Sprintf("%s. Waiting for %s to convert it. %s", needed, s.from, unchanged)
 	case awaitMajority:
 		return fmt.Sprintf("This node's data is converted. Waiting for %s to run this release and copy it, until a majority has. "+
-			"If they are lost for good, run refdesk recover on this node.", nodes)
+			"That normally takes a moment. Only if they are lost for good, run refdesk recover on this node.", nodes)
 	}
 
 	return fmt.Sprintf("%s. Waiting for an up-to-date copy from a node that serves with this release. %s "+

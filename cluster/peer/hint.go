@@ -76,7 +76,9 @@ func (n *remote) hintsRefused(_ context.Context, kind wire.Kind, why []byte) err
 	if kind != wire.RefusalKind {
 		return wire.ErrDamaged
 	}
-	n.port.cfg.Log.Warn("peer rejected this node", "node", n.id, "why", string(why))
+	if string(why) != convertingText { // which that node reports itself
+		n.port.cfg.Log.Warn("peer rejected this node", "node", n.id, "why", string(why))
+	}
 	if string(why) == removedText && n.port.cfg.Removed != nil {
 		n.port.cfg.Removed(n.id)
 	}

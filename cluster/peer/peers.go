@@ -12,6 +12,9 @@ import (
 // removedText is the refusal for a node that connects after it was removed.
 const removedText = "this node was removed from the cluster"
 
+// convertingText is the refusal of a node whose data is not converted yet.
+const convertingText = "this node is waiting for the conversion of its data"
+
 // SetPeers sets the other nodes, host:port by id, and those that were removed from the desk. It
 // ends the connections with nodes that are not among the peers.
 func (p *Port) SetPeers(peers map[string]string, removed []string) {

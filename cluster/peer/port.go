@@ -270,7 +270,7 @@ func (p *Port) serveConn(raw net.Conn, config *tls.Config) {
 	}
 
 	if err == nil && p.cfg.OnlyConversion && purpose != conversionByte {
-		p.refuse(conn, "this node is waiting for the conversion of its data")
+		p.refuse(conn, convertingText)
 		err = errors.New("the data is not converted yet")
 	}
 

@@ -153,7 +153,7 @@ func (s *Server) handle(ctx context.Context, r io.Reader) response {
 		h, ok = s.handlers[OtherCommands]
 	}
 	if !ok {
-		return response{Error: fmt.Sprintf("this node does not know the command %q", req.Cmd), Code: UnknownCommand}
+		return response{Error: fmt.Sprintf("this node does not know the command %q; use the refdesk program that the node runs", req.Cmd), Code: UnknownCommand}
 	}
 	if req.Version < Version && slices.Contains(wholeRecordCommands, req.Cmd) {
 		return response{Error: errOlderCLI.Text, Code: errOlderCLI.Code}
