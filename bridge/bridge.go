@@ -4,7 +4,7 @@
 // is composed, sent and fetched by one node only.
 //
 // An outgoing message is composed once, and its stored bytes never change. The sender claims due
-// messages for its term, submits them through package outbox, and commits each step, so that a new
+// messages for its term, submits them through package smtpclient, and commits each step, so that a new
 // leader knows what its predecessor may have sent. Package inbox receives email, over IMAP on the
 // leader and over SMTP or LMTP on every node. Without a mail server, messages stay queued, and
 // Reply simulates the patron's reply.

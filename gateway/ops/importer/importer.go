@@ -3,7 +3,7 @@
 // Package importer imports FAQs, saved replies, staff, the patron directory, recorded questions,
 // and chats and tickets exported from another system.
 //
-// The web UI and the CLI use the same steps for all of them. Importer.Read turns a file into a Plan,
+// The web UI and the CLI use the same steps for all of them. Importer.Plan turns a file into a Plan,
 // which shows how the file was parsed, what would change and which rows are skipped. Plan.Apply
 // makes the changes, and Importer.Undo reverts them within a day. Each kind of import has its own
 // source file and an entry in KindOf.

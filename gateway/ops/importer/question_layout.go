@@ -91,7 +91,7 @@ func (c layoutColumn) looksLikeCount() bool {
 		slices.ContainsFunc(c.sample, func(cell string) bool { return len(cell) > 1 || cell > "0" })
 }
 
-// namesFields reports whether c holds the names of fields, as in Importer Tracker's export. Its values
+// namesFields reports whether c holds the names of fields, as in Desk Tracker's export. Its values
 // must tell apart the rows of each question, which share a number. Without a number they share a time,
 // and then the values must also be known headings.
 func (f *questionFile) namesFields(c layoutColumn, times []string) bool {
