@@ -234,7 +234,7 @@ e2e: go clients
 	$(GO) test -count=1 -v ./cmd/internal/test/e2e ./gateway/xmpp/xmpptest
 
 e2e-clients: go
-	@.ci/clients nodejs poezio finch dbus-daemon libglib2.0-bin python3-nbxmpp python3-gi gir1.2-soup-3.0 glib-networking
+	@.ci/clients poezio finch dbus-daemon libglib2.0-bin python3-nbxmpp python3-gi gir1.2-soup-3.0 glib-networking
 	@cd gateway/xmpp/xmpptest/testdata/npm && npm ci --ignore-scripts --no-audit --no-fund --silent
 	REFDESK_CLIENTS="$(CLIENTS)" $(GO) test -count=1 -v -timeout 20m -parallel 4 -run 'TestClients$$|TestClientsOfALibrary|InConverse' ./cmd/internal/test/e2e
 

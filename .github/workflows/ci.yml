@@ -21,5 +21,8 @@ jobs:
       - uses: actions/checkout@v4
         with:
           fetch-depth: 0 # the compatibility tests build earlier releases
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: .ci/run

@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
-	"os"
 	"os/exec"
 	"regexp"
 	"strings"
@@ -87,11 +86,8 @@ func TestSplitLinks(t *testing.T) {
 func TestScriptFindsTheSameLinks(t *testing.T) {
 	testenv.Integration(t)
 	node, err := exec.LookPath("node")
-	if err == nil {
-		_, err = os.Stat("node_modules/typescript")
-	}
 	if err != nil {
-		testenv.SkipMissing(t, "links.ts is not tested: install Node.js, then run npm ci in gateway/web/ui")
+		testenv.SkipMissing(t, "links.ts is not tested: install Node.js 26")
 	}
 
 	trackInputs(t, "src/shared/links.ts")
@@ -103,12 +99,11 @@ func TestScriptFindsTheSameLinks(t *testing.T) {
 	}
 
 	script := fmt.Sprintf(`
-		const source = require("fs").readFileSync("src/shared/links.ts", "utf8");
-		eval(require("typescript").transpile(source, {module: "commonjs", target: "es2022"}));
+		import { findLinks, linkTarget } from "./src/shared/links.ts";
 		const found = {};
-		for (const text in %s) found[text] = exports.findLinks(text).map((m) => exports.linkTarget(m[0])).join(" ");
+		for (const text in %s) found[text] = findLinks(text).map((m) => linkTarget(m[0])).join(" ");
 		console.log(JSON.stringify(found));`, cases)
-	out, err := testenv.CommandContext(t.Context(), node, "-e", script).Output()
+	out, err := testenv.CommandContext(t.Context(), node, "--input-type=module", "-e", script).Output()
 	if err != nil {
 		t.Fatal(err)
 	}

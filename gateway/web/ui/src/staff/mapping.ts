@@ -46,7 +46,7 @@ function watch(form: HTMLFormElement): void {
 
     form.setAttribute("aria-busy", "true");
     let page: Document | null = null;
-    for (let sent = 0; sent !== changes; ) {
+    for (let sent = 0; sent !== changes;) {
       sent = changes;
       page = await preview(form);
     }

@@ -99,7 +99,7 @@ async function present(
 
 /** Resolves after the page has been visible for a total number of seconds. */
 async function visibleFor(seconds: number): Promise<void> {
-  for (let left = seconds; left > 0; ) {
+  for (let left = seconds; left > 0;) {
     await new Promise((resolve) => setTimeout(resolve, 1000));
     if (!document.hidden) left--;
   }

@@ -2,10 +2,7 @@
 // A staff member's client on @xmpp/client. The address says how it connects: xmpp://, xmpps:// or wss://.
 
 import { client, xml } from "@xmpp/client";
-import WebSocket from "ws";
 import { address, domain, obey, password, tell, user } from "./orders.js";
-
-globalThis.WebSocket ??= /** @type {any} */ (WebSocket); // Node.js has one since version 22
 
 const xmpp = client({ service: address, domain, resource: "xmppjs", username: user, password, timeout: 30_000 });
 xmpp.on("error", (/** @type {Error} */ e) => console.error(e));
