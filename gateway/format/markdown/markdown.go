@@ -8,6 +8,10 @@
 // text may end in punctuation before a word, and bare URLs end where they do in chats and tickets. Safe
 // Links are unwrapped, also in text that was stored with them. A source that is too complex (see Check)
 // is shown as plain text.
+//
+// The parser is goldmark v1, because v2 (as of v2.2.1) changes how stored FAQs render. For example, it
+// moves the line above a table below it if a rule follows the table, and drops code from alt text. It
+// also hides the table transformer and bypasses the delimiter stack, which the guards here depend on.
 package markdown
 
 import (
