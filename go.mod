@@ -39,7 +39,7 @@ require (
 	github.com/lucasb-eyer/go-colorful v1.5.0
 	github.com/mholt/acmez/v3 v3.2.0
 	github.com/microcosm-cc/bluemonday v1.0.27
-	github.com/nyaruka/phonenumbers v1.8.1
+	github.com/nyaruka/phonenumbers/v2 v2.1.2
 	github.com/pelletier/go-toml/v2 v2.4.3
 	github.com/pquerna/otp v1.5.0
 	github.com/prometheus/client_golang v1.25.0
