@@ -40,3 +40,18 @@ func TestErasureIgnoresSpacing(t *testing.T) {
 		}
 	}
 }
+
+func TestErasureFindsJoinedNameInLinkFromLevel17(t *testing.T) {
+	const text = "See https://x.test/people/ann-lee?q=Ann+Lee"
+	p := Person{Name: "Ann Lee"}
+
+	for level, want := range map[uint64]string{Floor: text, level17: "See https://x.test/people/[redacted]?q=[redacted]"} {
+		got := text
+		if p.recordFilter(level)(encode(nil, &ChatMessage{Text: got})) {
+			p.redactFrom(&got, level)
+		}
+		if got != want {
+			t.Errorf("level %d: got %q, want %q", level, got, want)
+		}
+	}
+}

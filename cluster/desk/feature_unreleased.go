@@ -44,7 +44,7 @@ const (
 	// and can keep unanswered tickets open. Apply does not depend on it.
 	featureImportLeavesOut feature = level17
 
-	// featureEraseDecoded erases the mentions that markup or percent-encoding hides, and keeps longer
+	// featureEraseDecoded erases the mentions that markup or a URL's encoding hides, and keeps longer
 	// addresses such as jo+ada@.
 	featureEraseDecoded feature = level17
 

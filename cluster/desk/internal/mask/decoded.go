@@ -33,7 +33,9 @@ func (p Person) findDecoded(text string) []span {
 	if strings.Contains(text, "%") {
 		found = append(found, p.findPercentEncoded(text)...)
 	}
-	return found
+
+	joined, _ := p.findJoinedInLinks(text)
+	return append(found, joined...)
 }
 
 // findWhole is findLiteral without the matches for which endsLocalPart holds.
@@ -102,9 +104,10 @@ func (p Person) findPercentEncoded(text string) []span {
 }
 
 // alsoDecoded extends a filter to what findDecoded can find.
-func alsoDecoded(filter func(data []byte) bool) func(data []byte) bool {
+func (p Person) alsoDecoded(filter func(data []byte) bool) func(data []byte) bool {
+	joinedInLinks := p.joinedInLinksFilter()
 	return func(data []byte) bool {
-		if filter(data) {
+		if filter(data) || joinedInLinks(data) {
 			return true
 		}
 

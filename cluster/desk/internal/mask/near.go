@@ -127,6 +127,10 @@ func (p Person) Similar(text string) (out []string) {
 			kept = append(kept, span{shown.sources[s.from].from, shown.sources[s.to-1].to})
 		}
 	}
+	if p.Decoded {
+		_, joined := p.findJoinedInLinks(text)
+		near = append(near, joined...)
+	}
 
 	covered := p.findMentions(text)
 	for _, s := range append(kept, near...) {

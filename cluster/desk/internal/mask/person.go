@@ -19,7 +19,7 @@ type Person struct {
 	WholeName         bool     // keep doubtful matches, and remove unmistakable near forms; see Similar
 	Others            string   // other people's names that WholeName keeps, one per line
 	Inverted          bool     // also find "Byron, Ada" for "Ada Byron", and the reverse
-	Decoded           bool     // also find "Ada **Byron**" and "ada%40example.org"
+	Decoded           bool     // also find "Ada **Byron**", "ada%40example.org" and a URL's "Ada+Byron"
 }
 
 // These match neighbouring text that makes an email address part of a longer one.
@@ -88,7 +88,7 @@ func (p Person) NearlyNamed(name string) bool {
 // word boundaries, because a length prefix can look like a letter.
 func (p Person) Filter() func(data []byte) bool {
 	if p.Decoded {
-		return alsoDecoded(p.prefiltered(p.filter()))
+		return p.alsoDecoded(p.prefiltered(p.filter()))
 	}
 	return p.prefiltered(p.filter())
 }
