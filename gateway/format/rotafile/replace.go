@@ -34,6 +34,8 @@ func (imp *importer) replace(d desk.Department, staff []*desk.Staff, o ImportOpt
 		return nil
 	}
 
+	imp.askAboutEarlierShifts(o.Current)
+
 	_, last := rota.Span(imp.out.Shifts)
 	keepsLater := last != 0 && imp.askAboutLaterShifts(d, o, last) == keepLater
 

@@ -50,9 +50,15 @@ func TestImportReplacesFromItsFirstDate(t *testing.T) {
 		"series":         {"ana,mon ana,tue,2026-12-01,2027-06-01 ana,wed,2027-01-04", "zoe,2027-01-04", "ana mon until 2027-01-03; ana tue from 2026-12-01 until 2027-01-03", ""},
 		"never happened": {"ana,mon,2027-01-03", "zoe,2027-01-04", "", ""},
 		"from today":     {"ana,mon", "zoe,2026-12-17", "", ""},
-		"past first row": {"ana,2026-12-21", "zoe,2026-12-14 zoe,2026-12-28", "", ""},
-		"undated":        {"ana,2026-12-21 ana,2027-06-01", "zoe,2027-01-04 zoe,mon", "", ""},
+		"undated":        {"ana,2026-12-21 ana,2027-06-01", "zoe,mon", "", ""},
 		"open-ended":     {"ana,2026-12-31 ana,2027-06-01", "zoe,mon,2027-01-04", "ana thu 2026-12-31", ""},
+
+		"past row":            {"ana,2026-12-21", "zoe,2026-12-14 zoe,2026-12-28", "ana mon 2026-12-21", "earlier-shifts=keep,delete: the file has an undated or past shift, so it would also replace the rota's shifts before 28 December 2026\n"},
+		"undated row":         {"ana,2026-12-21 ana,2027-06-01", "zoe,2027-01-04 zoe,mon", "ana mon 2026-12-21", "earlier-shifts"},
+		"past row and series": {"ana,mon", "zoe,2026-12-14 zoe,2026-12-28", "ana mon until 2026-12-27", "earlier-shifts"},
+		"past row repeated":   {"zoe,2026-12-14 zoe,2026-12-28", "zoe,2026-12-14 zoe,2026-12-28", "", ""},
+		"series for series":   {"ana,mon zoe,2027-01-04", "zoe,2027-01-04 zoe,mon", "", ""},
+		"single in series":    {"zoe,2026-12-21", "zoe,2027-01-05 zoe,mon", "", ""},
 
 		"seven open days": {"ana,2027-01-04", "zoe,2027-01-14", "ana mon 2027-01-04", ""},
 		"eight open days": {"ana,2027-01-04", "zoe,2027-01-15", "ana mon 2027-01-04", "gap=accept: more than 7 open days lie between the old shifts and the new, so chats would not ring from 5 January 2027 to 14 January 2027"},
@@ -75,6 +81,23 @@ func TestImportReplacesFromItsFirstDate(t *testing.T) {
 				t.Errorf("got the doubts %q, want %q", got, tc.doubt)
 			}
 		})
+	}
+}
+
+func TestAnswerAboutEarlierShifts(t *testing.T) {
+	for answer, want := range map[string]string{
+		"keep":   "ana mon 2026-12-21; zoe tue 2027-01-05; zoe mon from 2027-01-11",
+		"delete": "zoe tue 2027-01-05; zoe mon",
+	} {
+		o := ImportOptions{Overrides: sheet.Overrides{sheet.AnswerKey("earlier-shifts"): answer, sheet.AnswerKey("gap"): "accept"}}
+		o.Current = importOver(t, o, thursday, "ana,2026-12-21").Rota()
+
+		for range 2 { // repeating the file changes nothing
+			o.Current = importOver(t, o, thursday, "zoe,2027-01-05 zoe,mon").Rota()
+			if got := summarize(o.Current); got != want {
+				t.Errorf("%s: got %q, want %q", answer, got, want)
+			}
+		}
 	}
 }
 
