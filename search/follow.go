@@ -109,8 +109,8 @@ func (f *Indexer) waitFor(ctx context.Context, filled func(*fillState) bool) {
 	}
 }
 
-// Forget catches up, then purges everything deleted so far from the index files. It rewrites the
-// affected shards, which is too expensive to do on every change.
+// Forget catches up, then purges everything deleted so far from the index files and the stemmers'
+// caches. It rewrites the affected shards, which is too expensive to do on every change.
 func (f *Indexer) Forget(ctx context.Context) error {
 	at, err := f.cursor(ctx)
 	if err != nil {
@@ -120,6 +120,10 @@ func (f *Indexer) Forget(ctx context.Context) error {
 	f.catchUpEvents(ctx)
 	if f.index.Applied() < at.Seq {
 		return errors.Join(errors.New("failed to purge erased data from the search index"), ctx.Err())
+	}
+
+	for _, l := range slices.Concat(f.index.langs, f.faqs.languages) {
+		l.ClearCache()
 	}
 	return f.index.Erase(ctx)
 }

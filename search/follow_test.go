@@ -10,6 +10,8 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
+	"reflect"
+	"slices"
 	"testing"
 	"time"
 
@@ -315,6 +317,27 @@ func testPurge(t *testing.T, remove func(f *testDesk)) {
 		t.Fatalf("found %v", got)
 	}
 	f.assertPurged(remove)
+}
+
+func TestForgetClearsStemCaches(t *testing.T) {
+	td := newTestDesk(t)
+	languages := slices.Concat(td.index.langs, td.faqs.languages)
+	for _, l := range languages {
+		l.Stem("xylophonists")
+	}
+
+	if err := td.follower.Forget(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	td.stop()
+	td.stop = func() {}
+
+	for _, l := range languages {
+		cache := reflect.ValueOf(l).Elem().FieldByName("stems")
+		if cache.MapIndex(reflect.ValueOf("xylophonists")).IsValid() {
+			t.Errorf("%s: got the word in the cache, want it gone", l.Code)
+		}
+	}
 }
 
 // assertPurged calls remove and checks that the word is gone from both search results and index

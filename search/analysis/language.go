@@ -183,6 +183,13 @@ func (l *Language) stripClitics(w string) string {
 // isStemmable reports whether a folded word is neither an identifier, a number nor a contraction.
 func isStemmable(word string) bool { return !HasDigit(word) && !strings.Contains(word, "'") }
 
+// ClearCache drops the cached stems, which include words that patrons wrote.
+func (l *Language) ClearCache() {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	clear(l.stems)
+}
+
 // Stem returns the stem of a folded word. Words with digits and contractions are not stemmed.
 func (l *Language) Stem(w string) string {
 	if l.stemmer == nil || len(w) < 3 || !isStemmable(w) {
