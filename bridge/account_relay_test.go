@@ -69,7 +69,7 @@ func TestSelfTestReadsMailboxWithoutSending(t *testing.T) {
 
 	o.b.accounts.testOne(t.Context(), "help")
 	got := o.b.accounts.byID("help").testResult
-	if got.Sent || got.Receives() != desk.MailTestYes || !strings.Contains(strings.Join(got.Advice, " "), "--relay") {
+	if got.Sent || got.ReceiveOutcome() != desk.MailTestYes || !strings.Contains(strings.Join(got.Advice, " "), "--relay") {
 		t.Errorf("findings = %+v, want that only receiving works, and advice to use a relay", got)
 	}
 }

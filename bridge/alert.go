@@ -78,7 +78,7 @@ func (b *Bridge) alertUrgent(ctx context.Context, e desk.Event) {
 
 // helpReached records that a call for help was delivered to a recipient.
 func (b *Bridge) helpReached(ctx context.Context, chat uint64, who desk.HelpRecipient) {
-	_, err := b.propose(ctx, &desk.ReportHelp{Chat: chat, Recipient: who})
+	_, err := b.propose(ctx, &desk.ReportHelpCall{Chat: chat, Recipient: who})
 	if err != nil {
 		b.warn(ctx, "record delivery of a call for help", err, "chat", chat)
 	}

@@ -173,7 +173,7 @@ func (b *Bridge) readThread(r desk.Reader, ticket, n uint64) (*thread, error) {
 	t.zone = rota.ZoneFor(r, t.ticket.Department)
 	t.locale = t.patronLocale()
 	t.quote = r.QuoteOf(t.ticket, e)
-	t.copied = r.UnsentCopy(t.ticket, e.N)
+	t.copied = r.UnsentForwardEntry(t.ticket, e.N)
 	t.author = r.PublicName(e.By)
 	t.ownSignature = r.Signature(e.By)
 	if e.Purpose == desk.MailAck {

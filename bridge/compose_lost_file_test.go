@@ -30,7 +30,7 @@ func TestLostAttachmentFailsReply(t *testing.T) {
 	assertEntry(t, r, ticket, "mail-failed", lostFileReason)
 	r.desk.Read(func(rd desk.Reader) error {
 		got, err := rd.Ticket(ticket)
-		if err == nil && !rd.NotDelivered(got) {
+		if err == nil && !rd.HasUndeliveredReply(got) {
 			t.Errorf("got a ticket in state %s, want it reopened as not delivered", got.State)
 		}
 		return err

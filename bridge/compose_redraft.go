@@ -26,7 +26,7 @@ func (b *Bridge) redraftNotices(r desk.Reader, e *desk.TicketEntry) (drafts []ma
 		return nil
 	}
 
-	notices := []desk.StaffNotice{{Kind: desk.StaffAssigned}, {Kind: desk.StaffReplied}, {Kind: desk.StaffBack}}
+	notices := []desk.StaffNotice{{Kind: desk.StaffAssigned}, {Kind: desk.StaffReplied}, {Kind: desk.StaffSnoozeEnded}}
 	const maxLater = 20
 	later, _ := r.Entries(e.Ticket, e.N, maxLater) // the ticket was just read
 	for _, event := range later {

@@ -34,13 +34,13 @@ func (t *thread) chooseSubject(r desk.Reader) (subject, error) {
 	case r.SubjectMayRepeat(t.ticket):
 		return s, nil
 	case t.startedByEmail():
-		s = subject{text: cmp.Or(t.before[0].Subject, t.ticket.Subject), reply: true, numbered: r.NumbersSubjects()}
+		s = subject{text: cmp.Or(t.before[0].Subject, t.ticket.Subject), reply: true, numbered: r.AddsNumberToSubject()}
 	case r.StaffWroteSubject(t.ticket), t.ticket.Verified && !r.Confidential(t.ticket):
 		s.text = t.ticket.Subject
 	}
 
 	if e := t.answeredEmail(); e != nil && e.N > 1 && e.Subject != "" && !t.subjectIsFlagged(e) && t.seenByRecipients(e) {
-		return subject{text: e.Subject, reply: true, numbered: r.NumbersSubjects() && !strings.Contains(e.Subject, "[#")}, nil
+		return subject{text: e.Subject, reply: true, numbered: r.AddsNumberToSubject() && !strings.Contains(e.Subject, "[#")}, nil
 	}
 
 	mails, err := r.TicketMails(t.ticket.Number)
@@ -62,7 +62,7 @@ func (t *thread) answeredEmail() *desk.TicketEntry {
 
 	for _, e := range slices.Backward(t.before) {
 		byPerson := e.Kind == desk.EntryMailIn && e.From == desk.FromPatron && !e.Auto && e.Held == desk.NotHeld
-		if byPerson && t.entry.KnownTo(e.Email) && !slices.Contains(e.Problems, desk.ProblemWrongSide) {
+		if byPerson && t.entry.HasSenderOrRecipient(e.Email) && !slices.Contains(e.Problems, desk.ProblemPatronRepliedToForward) {
 			return e
 		}
 	}
@@ -76,7 +76,7 @@ func (t *thread) subjectIsFlagged(e *desk.TicketEntry) bool {
 }
 
 func (t *thread) seenByRecipients(e *desk.TicketEntry) bool {
-	return !slices.ContainsFunc(t.entry.Recipients, func(addr string) bool { return !e.KnownTo(addr) })
+	return !slices.ContainsFunc(t.entry.Recipients, func(addr string) bool { return !e.HasSenderOrRecipient(addr) })
 }
 
 // maySeeSubject reports whether the recipients may see the subject of the outgoing entry n: either they
@@ -124,11 +124,11 @@ func (t *thread) references() (inReplyTo string, ids []string) {
 	readers := t.threadReaders()
 	own := ""
 	for _, e := range t.before {
-		unknown := slices.ContainsFunc(readers, func(addr string) bool { return !e.KnownTo(addr) })
+		unknown := slices.ContainsFunc(readers, func(addr string) bool { return !e.HasSenderOrRecipient(addr) })
 		switch {
 		case unknown, e.MessageID == "", e.Held != desk.NotHeld, e.Auto, e.Mail == desk.OutUndone:
 			continue
-		case slices.Contains(e.Problems, desk.ProblemWrongSide):
+		case slices.Contains(e.Problems, desk.ProblemPatronRepliedToForward):
 			continue // it belongs to the thread of a forward
 		case e.Kind == desk.EntryMailIn:
 			inReplyTo = e.MessageID
@@ -151,7 +151,7 @@ func (t *thread) threadReaders() (readers []string) {
 	}
 
 	for i, addr := range t.entry.Recipients {
-		if i == 0 || slices.ContainsFunc(t.before, func(e *desk.TicketEntry) bool { return e.KnownTo(addr) }) {
+		if i == 0 || slices.ContainsFunc(t.before, func(e *desk.TicketEntry) bool { return e.HasSenderOrRecipient(addr) }) {
 			readers = append(readers, addr)
 		}
 	}

@@ -97,7 +97,7 @@ func (s *sender) report(ctx context.Context, id uint64, c desk.Command) {
 
 	s.reports[id] = c
 	_, err := s.b.propose(ctx, c)
-	if desk.Undecided(err) {
+	if desk.IsOutcomeUnknown(err) {
 		s.b.warn(ctx, "failed to record delivery result; will retry", err, "mail", id)
 		return
 	}

@@ -288,7 +288,7 @@ func staffText(r desk.Reader, n *desk.StaffNotice, t *desk.Ticket, entries []*de
 	}
 
 	becameDraft := n.Why == desk.NotSentNewer || n.Why == desk.NotSentRecipients
-	if who := r.EmailedReplyRecipients(t); becameDraft && who.InDoubt() { // sending it again by email would fail too
+	if who := r.EmailedReplyRecipients(t); becameDraft && who.IsAmbiguous() { // sending it again by email would fail too
 		return "Your email about " + about + " was not sent to the patron: " + doubtText(who) +
 			" Your reply is saved as a draft in the ticket.", nil
 	}
@@ -326,7 +326,7 @@ func staffText(r desk.Reader, n *desk.StaffNotice, t *desk.Ticket, entries []*de
 		}
 	}
 
-	if n.Kind == desk.StaffBack {
+	if n.Kind == desk.StaffSnoozeEnded {
 		head = strings.ToUpper(about[:1]) + about[1:] + ", is back on your list. It was snoozed until today."
 	}
 

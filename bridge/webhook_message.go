@@ -216,7 +216,7 @@ func mayQuote(r desk.Reader, hook *desk.Webhook, chat *desk.Chat) (bool, error) 
 
 // quotedText returns the part of a message that a webhook receives. No webhook gets the answers to
 // pre-chat questions, and only JSON webhooks get the extra fields of a form or page.
-func quotedText(hook *desk.Webhook, text string, fields desk.AnswerSpan) string {
+func quotedText(hook *desk.Webhook, text string, fields desk.PreChatSpan) string {
 	if hook.Kind != desk.WebhookJSON {
 		fields.Extra = 0
 	}

@@ -35,7 +35,7 @@ func ratedDepartments(r desk.Reader, actor desk.Actor) []string {
 
 	out := []string{}
 	for _, d := range r.DepartmentNames() {
-		if r.SeesStaffStats(d.ID) {
+		if r.CanSeeStaffStats(d.ID) {
 			out = append(out, d.ID)
 		}
 	}

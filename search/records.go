@@ -34,7 +34,7 @@ func isValues(chat *desk.Chat) []string {
 
 	switch chat.State {
 	case desk.Missed:
-		if chat.FollowUp == desk.InTicket {
+		if chat.FollowUp == desk.WaitInTicket {
 			return []string{"missed", "ticket"}
 		}
 		return []string{"missed"}

@@ -47,7 +47,7 @@ func TestMailingListPost(t *testing.T) {
 			goesTo := func(when string) {
 				r.desk.Read(func(rd desk.Reader) error {
 					now, errTicket := rd.Ticket(result.Ticket)
-					to := rd.AnswerGoesTo(now)
+					to := rd.DefaultReplyRecipients(now)
 					if got := strings.Join(to, " "); got != tc.to {
 						t.Errorf("%s an answer goes to %q, want %q", when, got, tc.to)
 					}

@@ -84,7 +84,7 @@ func (ib *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *
 			x.Silent = true
 			ib.cfg.Log.Error("failed to parse message; original kept")
 		}
-		x.Tidy()
+		x.Sanitize()
 		x.Text = strings.Clone(x.Text) // frees the part that Tidy cut off
 		x.Trimmed = strings.Clone(x.Trimmed)
 	}()

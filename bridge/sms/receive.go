@@ -111,7 +111,7 @@ func (s *Service) ingest(ctx context.Context, n *desk.SMSNumber, g gateway, m me
 
 		x.Phone, x.Aliases = s.identify(x.Phone, x.Number)
 		if desk.IsSMSStop(x.Text) {
-			x.Confirmation = optOutConfirmation(r.TextsFrom(x.Number, x.Phone))
+			x.Confirmation = optOutConfirmation(r.RecentSMSFrom(x.Number, x.Phone))
 		}
 		return false
 	})

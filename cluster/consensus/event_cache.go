@@ -61,7 +61,7 @@ func (c *eventCache) after(topic desk.Topic, at desk.Cursor, limit int) (b desk.
 	}
 
 	first := sort.Search(len(c.events), func(i int) bool { return c.events[i].Seq > at.Seq })
-	b = desk.Batch{Cursor: desk.Cursor{Epoch: c.epoch, Seq: c.last}, Events: topic.Pick(c.events[first:], limit)}
+	b = desk.Batch{Cursor: desk.Cursor{Epoch: c.epoch, Seq: c.last}, Events: topic.Filter(c.events[first:], limit)}
 	full = len(b.Events) == limit
 	if full {
 		b.Cursor.Seq = b.Events[limit-1].Seq

@@ -180,7 +180,7 @@ func CanRead(who AccessSubject, state ChatState, o AccessObject) bool {
 // CanInChat reports whether the actor has the permission for an action on a chat. A command may still
 // be refused because of the chat's state.
 func (r Reader) CanInChat(chat *Chat, action Action) bool {
-	return Can(*r.who, action, r.ObjectOf(chat, load[Department](r.src, departmentKey(chat.Department))))
+	return Can(*r.who, action, r.AccessObjectOf(chat, load[Department](r.src, departmentKey(chat.Department))))
 }
 
 // subjectOf loads an actor's role and departments.

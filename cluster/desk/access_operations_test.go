@@ -60,7 +60,7 @@ func operations(me, library string) []operationGroup {
 }
 
 func fieldOperations(me string) []operation {
-	field := setupCommand{byAdmin, &desk.SetCustomField{Department: "north", Field: desk.ReadScale()}}
+	field := setupCommand{byAdmin, &desk.SetCustomField{Department: "north", Field: desk.ReadScalePreset()}}
 	renameTag := setupCommand{byAdmin, &desk.RenameTag{Department: "north", Was: "loans", Now: "borrowing"}}
 	id := desk.ImportedQuestionID("north", "1")
 	recordedBy := func(account string) setupCommand {
@@ -113,7 +113,7 @@ func chatOperations(account string) []operation {
 			Upload: desktest.FileID(account, "map"),
 		}, take, setupCommand{me, upload(account)}),
 		can("correct their own message", &desk.CorrectChatMessage{Chat: mine, MessageNumber: 2, Text: "Hi"}, take, setupCommand{me, say}),
-		can("send a held message", &desk.SendHeld{Chat: mine}, take, setupCommand{me, &desk.HoldText{Chat: mine, Text: "Hello", Why: "slip"}}),
+		can("send a held message", &desk.SendHeldText{Chat: mine}, take, setupCommand{me, &desk.HoldText{Chat: mine, Text: "Hello", Why: "slip"}}),
 		can("ask whether the patron is still there", &desk.AskStillThere{Chat: mine}, take),
 		can("transfer their chat", &desk.TransferChat{Chat: mine, To: "nina"}, take),
 		can("return their chat to the queue", &desk.ReleaseChat{Chat: mine}, take),
@@ -313,7 +313,7 @@ func departmentOperations(account string) []operation {
 		can("edit the widget", &desk.SetWidget{Widget: desk.Widget{Department: "north"}}),
 		can("edit the rota", rota),
 		can("give a colleague's shift away", offer("nina"), planned...),
-		can("take a shift that a colleague offers them", &desk.AnswerShift{
+		can("take a shift that a colleague offers them", &desk.AnswerShiftOffer{
 			Department: "north",
 			Give:       shift,
 			Take:       true,
@@ -521,8 +521,8 @@ func ownOperations(account string) []operation {
 		can("decline a transfer", &desk.DeclineTransfer{Chat: olgasChat}, offered),
 		can("start a practice chat", &desk.StartPractice{Name: "Robin", Question: "When do you open?"}),
 		can("have their message held for confirmation", hold),
-		can("set a held message aside", &desk.DisplaceHeld{Chat: olgasChat}, setupCommand{me, hold}),
-		can("discard a held message", &desk.DropHeld{Chat: olgasChat}, setupCommand{me, hold}),
+		can("set a held message aside", &desk.SetAsideHeldText{Chat: olgasChat}, setupCommand{me, hold}),
+		can("discard a held message", &desk.DiscardHeldText{Chat: olgasChat}, setupCommand{me, hold}),
 		can("replace a held message", &desk.RecordCorrection{Chat: olgasChat, ID: "2", Of: "1"}, setupCommand{me, hold}),
 		can("upload a file", upload(account)),
 		can("share an uploaded file with a colleague", &desk.ShareFile{File: upload(account).File}, setupCommand{me, upload(account)}),
@@ -582,14 +582,14 @@ func notForStaff() []reserved {
 			&desk.TouchWebSession{}, &desk.SetBrowserName{}, &desk.RedeemOneTimeLink{}, &desk.UseSecondFactor{}, &desk.AdmitIdentity{}, &desk.DisableIdentity{},
 			&desk.DisableIdleAccounts{}, &desk.ReportSignIn{}, &desk.AdvanceReadPosition{}, &desk.AdvanceReadPositions{}, &desk.AdvanceWebReadPosition{}, &desk.SetPushKey{}, &desk.SetWebPushSubscription{},
 			&desk.SetPushDevice{}, &desk.RemovePushDevice{},
-			&desk.RemoveWebPushSubscription{}, &desk.AwaitAddress{}, &desk.RecordSubscription{}, &desk.EnableSlots{}, &desk.RecordSlotRequest{}, &desk.OpenComponentLink{},
+			&desk.RemoveWebPushSubscription{}, &desk.RecordUnlinkedJID{}, &desk.RecordSubscription{}, &desk.EnableSlots{}, &desk.RecordSlotRequest{}, &desk.OpenComponentLink{},
 			&desk.CloseComponentLink{}, &desk.QueueChangeNotice{}, &desk.ReportOverdue{}, &desk.SendDigest{}, &desk.DisownAccountChanges{}, &desk.RecordUsernameConflict{},
 			&desk.RevokeOneTimeLink{}, &desk.ReplaceOneTimeLink{},
 		}},
 		{"Only the desk receives and sends email and texts, and calls webhooks.", []desk.Command{
 			&desk.IngestMail{}, &desk.IngestStaffMail{}, &desk.QueueSystemMail{}, &desk.QueueStaffNotice{}, &desk.ComposeMail{}, &desk.ClaimMail{}, &desk.MailDataSent{},
 			&desk.MailSent{}, &desk.MailDeferred{}, &desk.MailFailed{}, &desk.MailOutcomeUnknown{}, &desk.ReportMailAccount{}, &desk.SetMailTestResult{},
-			&desk.SetMailObservations{}, &desk.ConfigureWebhooks{}, &desk.ReportWebhook{}, &desk.ReportHelp{},
+			&desk.SetMailObservations{}, &desk.ConfigureWebhooks{}, &desk.ReportWebhook{}, &desk.ReportHelpCall{},
 			&desk.IngestSMS{}, &desk.ClaimSMS{}, &desk.ReportSMS{},
 		}},
 		{"Only the desk counts searches and refused sign-ins, suggests phrasings, and computes opening hours.", []desk.Command{

@@ -166,7 +166,7 @@ func (s *state) classifyRead(kind string, number uint64) (owner string, routine 
 	switch kind {
 	case AuditChat:
 		if chat := get[Chat](s, chatKey(number)); chat != nil {
-			return chat.Owner, !chat.ForeignTo(me)
+			return chat.Owner, !chat.IsNonParticipant(me)
 		}
 	case AuditTicket:
 		if t := get[Ticket](s, ticketKey(number)); t != nil {
@@ -270,11 +270,11 @@ type AuditCount struct {
 func (c *AuditCount) table() Table { return "audit-count" }
 func (c *AuditCount) key() key     { return key("").num(uint64(c.Until)).word(c.What).word(c.Account) }
 
-// AuditCountEvery is the interval at which nodes report their counts.
-const AuditCountEvery = time.Minute
+// AuditCountInterval is the interval at which nodes report their counts.
+const AuditCountInterval = time.Minute
 
 // due returns the time by which every node should have reported the period.
-func (c *AuditCount) due() Time { return c.Until.Add(2 * AuditCountEvery) }
+func (c *AuditCount) due() Time { return c.Until.Add(2 * AuditCountInterval) }
 
 // AddAuditCounts adds a node's counts and writes the audit entries of finished periods. Counts for
 // unknown accounts are dropped.

@@ -175,7 +175,7 @@ func TestAuditCountsAreAggregated(t *testing.T) {
 		}
 	}
 
-	must(t, l.s.Advance(time.Hour+2*desk.AuditCountEvery))
+	must(t, l.s.Advance(time.Hour+2*desk.AuditCountInterval))
 	got := l.do(byNode, &desk.AddAuditCounts{})
 	all := l.entries()
 	if last := all[len(all)-1]; !slices.Equal(got, []string{"ana sign-in-refused"}) || last.Count != 6 || last.Since != since {

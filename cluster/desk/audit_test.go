@@ -92,8 +92,8 @@ var unaudited = map[string][]desk.Command{
 		&desk.DismissChat{}, &desk.ReopenChat{}, &desk.UndoChat{}, &desk.SetContact{}, &desk.RequestContact{}, &desk.PromiseWait{}, &desk.AskStillThere{},
 		&desk.MarkUrgent{}, &desk.ResolveUrgent{}, &desk.BanNetwork{}, &desk.SendAddressCode{}, &desk.ContactPatron{},
 		&desk.MarkWrongPerson{}, &desk.AbandonForward{},
-		&desk.ChangeDraftLine{}, &desk.HoldText{}, &desk.SendHeld{}, &desk.DropHeld{}, &desk.RecordCorrection{}, &desk.StartPractice{},
-		&desk.DisplaceHeld{},
+		&desk.ChangeDraftLine{}, &desk.HoldText{}, &desk.SendHeldText{}, &desk.DiscardHeldText{}, &desk.RecordCorrection{}, &desk.StartPractice{},
+		&desk.SetAsideHeldText{},
 	},
 	"the ticket itself says who did it, to everybody who can read it": {
 		&desk.OpenTicket{}, &desk.AskQuestion{}, &desk.ReplyTicket{}, &desk.ReplyWithFiles{}, &desk.UndoReply{}, &desk.AddNote{}, &desk.AcceptHeldEntry{},
@@ -116,12 +116,12 @@ var unaudited = map[string][]desk.Command{
 		&desk.SendDirectMessage{}, &desk.SendStanza{}, &desk.JoinRoom{}, &desk.LeaveRoom{}, &desk.SetRoomSubject{}, &desk.PostRoomMessage{},
 	},
 	"it is about who is there, and when": {
-		&desk.SetCalendar{}, &desk.SetSpecialHours{}, &desk.SetRota{}, &desk.OfferShift{}, &desk.AnswerShift{}, &desk.SetDuty{}, &desk.RecordActivity{}, &desk.SetShow{}, &desk.SetPresence{},
-		&desk.EndShift{}, &desk.CloseSession{}, &desk.MarkSessionLost{}, &desk.RingReceived{}, &desk.DeclineRing{}, &desk.ReportHelp{},
+		&desk.SetCalendar{}, &desk.SetSpecialHours{}, &desk.SetRota{}, &desk.OfferShift{}, &desk.AnswerShiftOffer{}, &desk.SetDuty{}, &desk.RecordActivity{}, &desk.SetShow{}, &desk.SetPresence{},
+		&desk.EndShift{}, &desk.CloseSession{}, &desk.MarkSessionLost{}, &desk.RingReceived{}, &desk.DeclineRing{}, &desk.ReportHelpCall{},
 	},
 	"people see on their own page where they are signed in": {
 		&desk.TouchWebSession{}, &desk.CloseWebSession{}, &desk.SetBrowserName{}, &desk.UseSecondFactor{}, &desk.RecordSubscription{},
-		&desk.AwaitAddress{}, &desk.ReportSignIn{}, &desk.RecordUsernameConflict{}, &desk.SetWebPushSubscription{}, &desk.RemoveWebPushSubscription{},
+		&desk.RecordUnlinkedJID{}, &desk.ReportSignIn{}, &desk.RecordUsernameConflict{}, &desk.SetWebPushSubscription{}, &desk.RemoveWebPushSubscription{},
 		&desk.SetPushDevice{}, &desk.RemovePushDevice{},
 	},
 	"it changes what everybody may read anyway": {

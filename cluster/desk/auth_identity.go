@@ -317,8 +317,8 @@ func (r Reader) IdentitiesOf(account string) []*Identity {
 	return identitiesOf(r.src, account)
 }
 
-// Admitted reports whether an AdmitIdentity would change nothing. Nodes only.
-func (r Reader) Admitted(x *AdmitIdentity) bool {
+// IsIdentityUpToDate reports whether an AdmitIdentity would change nothing. Nodes only.
+func (r Reader) IsIdentityUpToDate(x *AdmitIdentity) bool {
 	if !r.require(NodeOperations) {
 		return false
 	}

@@ -113,7 +113,7 @@ func (r Reader) ConflictsToRecord(x *AdmitIdentity) (conflicts []UsernameConflic
 // dropSettledConflicts removes the conflicts that linking an identity settles.
 func (s *state) dropSettledConflicts(id *Identity) {
 	for _, n := range find[UsernameConflict](s, Range{}) {
-		settled := n.Waits() || (n.Separated && n.Account == id.Account)
+		settled := n.AwaitsLink() || (n.Separated && n.Account == id.Account)
 		if settled && n.Issuer == id.Issuer && n.Subject == id.Subject {
 			remove(s, n)
 		}
@@ -121,7 +121,7 @@ func (s *state) dropSettledConflicts(id *Identity) {
 }
 
 func expireConflicts(s *state) int {
-	return removeExpired(s, Range{}, func(n *UsernameConflict) bool { return n.Waits() && n.Expires != 0 && n.Expires <= s.now })
+	return removeExpired(s, Range{}, func(n *UsernameConflict) bool { return n.AwaitsLink() && n.Expires != 0 && n.Expires <= s.now })
 }
 
 // acceptInvitation redeems an invitation, links the identity to its account and signs the user in.

@@ -24,15 +24,17 @@ type SignInResult uint8
 
 // The results.
 const (
-	SignInUnclear      SignInResult = iota // no evidence about the issuer's configuration
-	SignInListed                           // the issuer sent the user's groups
-	SignInOutside                          // none of the groups is allowed
-	SignInGroupsAbsent                     // no groups were sent, and the user lost their permissions
-	SignInDoubted                          // no groups were sent for others either, so the account is unchanged
+	SignInNoEvidence         SignInResult = iota // no evidence about the issuer's configuration
+	SignInGroupsListed                           // the issuer sent the user's groups
+	SignInNoAllowedGroup                         // none of the groups is allowed
+	SignInGroupsAbsent                           // no groups were sent, and the user lost their permissions
+	SignInGroupsInconclusive                     // no groups were sent for others either, so the account is unchanged
 )
 
 // lacksGroups reports whether the user signed in without the groups that they had before.
-func (e SignInResult) lacksGroups() bool { return e == SignInGroupsAbsent || e == SignInDoubted }
+func (e SignInResult) lacksGroups() bool {
+	return e == SignInGroupsAbsent || e == SignInGroupsInconclusive
+}
 
 // ResultAccessDenied is the result's Value if an AdmitIdentity with SignIn denies access. It is not an
 // error, because an error would roll back the command's writes.
@@ -57,7 +59,7 @@ func (x *AdmitIdentity) signIn(s *state) (Result, error) {
 	if id := get[Identity](s, identityKey(x.Issuer, x.Subject)); id == nil {
 		res, err = x.admit(s) // a new user cannot have left a group
 		if x.Managed && x.Groups == GroupsListed {
-			result = SignInListed
+			result = SignInGroupsListed
 		}
 	} else {
 		result = x.signInResult(s, id, others)
@@ -88,29 +90,29 @@ func (x *AdmitIdentity) signInResult(s *state, id *Identity, others []*Identity)
 
 	switch {
 	case x.Groups == GroupsWithheld || !x.Managed || p == nil:
-		return SignInUnclear
+		return SignInNoEvidence
 	case x.Groups == GroupsListed && x.outsideGroups():
-		return SignInOutside
+		return SignInNoAllowedGroup
 	case x.Groups == GroupsListed:
-		return SignInListed
+		return SignInGroupsListed
 	case !x.outsideGroups() && p.Role <= x.Role && !slices.ContainsFunc(p.Departments, notGranted):
-		return SignInUnclear // none of their permissions came from a group
+		return SignInNoEvidence // none of their permissions came from a group
 	case issuerSendsGroups(id, others, s.now):
 		return SignInGroupsAbsent
 	}
 
-	return SignInDoubted
+	return SignInGroupsInconclusive
 }
 
 func (x *AdmitIdentity) signInAgain(s *state, id *Identity, result SignInResult, others []*Identity) (Result, error) {
 	p := get[Staff](s, staffKey(id.Account))
-	if p != nil && (x.Groups == GroupsWithheld || result == SignInDoubted) {
+	if p != nil && (x.Groups == GroupsWithheld || result == SignInGroupsInconclusive) {
 		switch {
 		case p.Disabled && id.Missing: // no evidence that they have rejoined a group
 			return Result{}, refuseField(NotAllowed, FieldRole)
 		case p.Disabled:
 			return Result{}, refuse(NotAllowed)
-		case result == SignInDoubted && x.outsideGroups() && !s.isProtectedAdmin(p):
+		case result == SignInGroupsInconclusive && x.outsideGroups() && !s.isProtectedAdmin(p):
 			return Result{Value: ResultAccessDenied}, nil
 		}
 		return Result{Seq: s.meta.Seq, Staff: id.Account}, nil
@@ -128,18 +130,18 @@ func (x *AdmitIdentity) signInAgain(s *state, id *Identity, result SignInResult,
 // leftGroups disables a user who was admitted through groups and has left them all. It doesn't
 // affect accounts that an admin added.
 func (s *state) leftGroups(id *Identity, p *Staff, result SignInResult, others []*Identity) Result {
-	likelyRenamed := result == SignInOutside && countStreak(others, SignInOutside) >= maxConsecutiveDisables
+	likelyRenamed := result == SignInNoAllowedGroup && countStreak(others, SignInNoAllowedGroup) >= maxConsecutiveDisables
 	if !p.enabled() || id.CreatedByAdmin || id.Missing || likelyRenamed {
 		return Result{}
 	}
 	return s.disableMissingIdentity(id, p)
 }
 
-// recentSignIns lists an issuer's recent sign-ins, except SignInUnclear ones, newest first.
+// recentSignIns lists an issuer's recent sign-ins, except SignInNoEvidence ones, newest first.
 func recentSignIns(src ReadTx, issuer string, now Time) []*Identity {
 	found := scan[Identity](src, Range{Prefix: string(key("").word(issuer))})
 	found = slices.DeleteFunc(found, func(i *Identity) bool {
-		return i.Ended == SignInUnclear || now.Sub(i.LastSignIn) > recentSignInWindow
+		return i.Ended == SignInNoEvidence || now.Sub(i.LastSignIn) > recentSignInWindow
 	})
 	slices.SortStableFunc(found, func(a, b *Identity) int { return cmp.Compare(b.LastSignIn, a.LastSignIn) })
 	return found
@@ -153,7 +155,7 @@ func issuerSendsGroups(id *Identity, others []*Identity, now Time) bool {
 	if len(others) > 0 {
 		last = others[0]
 	}
-	return last.Ended != SignInUnclear && !last.Ended.lacksGroups() && now.Sub(last.LastSignIn) <= recentSignInWindow
+	return last.Ended != SignInNoEvidence && !last.Ended.lacksGroups() && now.Sub(last.LastSignIn) <= recentSignInWindow
 }
 
 // countStreak counts the consecutive sign-ins at the start of last that have one of the results.
@@ -189,12 +191,12 @@ func (r Reader) GroupsProblem(issuer string, now Time) (t GroupsProblem, disable
 
 	n := 0
 	if last[0].Ended.lacksGroups() {
-		n = countStreak(last, SignInGroupsAbsent, SignInDoubted)
-		if slices.ContainsFunc(last[:n], func(i *Identity) bool { return i.Ended == SignInDoubted }) {
+		n = countStreak(last, SignInGroupsAbsent, SignInGroupsInconclusive)
+		if slices.ContainsFunc(last[:n], func(i *Identity) bool { return i.Ended == SignInGroupsInconclusive }) {
 			t = GroupsMissing
 		}
 	} else {
-		n = countStreak(last, SignInOutside)
+		n = countStreak(last, SignInNoAllowedGroup)
 		if n > maxConsecutiveDisables {
 			t = GroupsRenamed
 		}

@@ -274,7 +274,7 @@ func TestIdleAccounts(t *testing.T) {
 	look := func(idle bool, soon ...string) {
 		t.Helper()
 		must(t, p.s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
-			got := r.Idle(x, p.s.Now())
+			got := r.HasIdleAccounts(x, p.s.Now())
 			if got != idle {
 				t.Errorf("somebody is idle: %v", got)
 			}

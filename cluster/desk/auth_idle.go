@@ -134,8 +134,8 @@ func (x *DisableIdleAccounts) inDirectory(src ReadTx, account string) bool {
 	return x.Directory != "" && slices.ContainsFunc(identitiesAt(src, account, x.Directory), present)
 }
 
-// Idle reports whether a DisableIdleAccounts would change any account now. Nodes only.
-func (r Reader) Idle(x *DisableIdleAccounts, now Time) bool {
+// HasIdleAccounts reports whether a DisableIdleAccounts would change any account now. Nodes only.
+func (r Reader) HasIdleAccounts(x *DisableIdleAccounts, now Time) bool {
 	if !r.require(NodeOperations) {
 		return false
 	}

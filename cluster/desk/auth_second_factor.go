@@ -82,9 +82,9 @@ type RequiredCodes uint8
 // After a few failed attempts in a day, signing in requires two codes at once. Guessing both is
 // infeasible, but the owner always has them, so a brute-force attack cannot lock the owner out.
 const (
-	OneCode      RequiredCodes = iota
-	TwoCodes                   // two consecutive TOTP codes, or two recovery codes
-	OneUncounted               // like OneCode, but a wrong one is not counted
+	OneCode          RequiredCodes = iota
+	TwoCodes                       // two consecutive TOTP codes, or two recovery codes
+	OneCodeUncounted               // like OneCode, but a wrong one is not counted
 )
 
 const (
@@ -221,12 +221,12 @@ func (r Reader) SecondFactor(account string) *SecondFactor {
 
 // The values of SecondFactorSetting.
 const (
-	FactorOfAdmins   = "admins"
-	FactorOfEveryone = "everyone"
+	TwoFactorForAdmins   = "admins"
+	TwoFactorForEveryone = "everyone"
 )
 
 // NeedsSecondFactor reports whether people with a role need a second factor.
 func (r Reader) NeedsSecondFactor(role Role) bool {
 	who := r.Setting(SecondFactorSetting)
-	return who == FactorOfEveryone || (who == FactorOfAdmins && role >= RoleAdmin)
+	return who == TwoFactorForEveryone || (who == TwoFactorForAdmins && role >= RoleAdmin)
 }

@@ -229,7 +229,7 @@ func TestIdleExpiryAfterDirectoryIsRemoved(t *testing.T) {
 				must(t, p.s.Advance(afterDays*24*time.Hour))
 				var due bool
 				p.read(func(r desk.Reader) {
-					due = r.Idle(&x, p.s.Now())
+					due = r.HasIdleAccounts(&x, p.s.Now())
 					for _, who := range r.SoonIdleAccount(&x, p.s.Now()) {
 						warned = append(warned, who.Account)
 					}

@@ -79,8 +79,8 @@ func usernameConflictKey(account, subject string) key { return staffKey(account)
 func (n *UsernameConflict) table() Table { return "namesake" }
 func (n *UsernameConflict) key() key     { return usernameConflictKey(n.Account, n.Subject) }
 
-// Waits reports whether the entry cannot sign in until the account's owner or an admin links it.
-func (n *UsernameConflict) Waits() bool { return n.Joined == 0 && !n.Separated }
+// AwaitsLink reports whether the entry cannot sign in until the account's owner or an admin links it.
+func (n *UsernameConflict) AwaitsLink() bool { return n.Joined == 0 && !n.Separated }
 
 // AppliesTo reports whether the conflict concerns one of the configured issuers. A directory's
 // conflicts outlast a change of its URL.
@@ -111,12 +111,12 @@ func (x *RecordUsernameConflict) apply(s *state) (Result, error) {
 	}
 
 	switch old := get[UsernameConflict](s, n.key()); {
-	case !n.Waits():
+	case !n.AwaitsLink():
 		return Result{}, refuseField(Invalid, "namesake")
 	case old != nil && old.Separated && !IsDirectory(old.Issuer) && !IsDirectory(n.Issuer):
 		old.Issuer = n.Issuer // if the admin reconsiders, the link must be to the current issuer
 		put(s, old)
-	case old != nil && !old.Waits():
+	case old != nil && !old.AwaitsLink():
 	case x.Gone:
 		remove(s, &n)
 	case get[Identity](s, identityKey(n.Issuer, n.Subject)) == nil:

@@ -197,9 +197,9 @@ func (s *state) dropWebSession(w *WebSession) {
 	remove(s, &webBrowser{Hash: w.Hash})
 }
 
-// Browser returns the name of a web session's browser; "" if it is unknown. Only for nodes and the
+// BrowserName returns the name of a web session's browser; "" if it is unknown. Only for nodes and the
 // session's owner.
-func (r Reader) Browser(w *WebSession) string {
+func (r Reader) BrowserName(w *WebSession) string {
 	if !r.requireAccount(w.Account) {
 		return ""
 	}

@@ -231,9 +231,9 @@ func (c *Chat) parties() []string {
 	return append(append(out, c.Joined...), c.Watching...)
 }
 
-// ForeignTo reports whether the account is not a participant of the chat, in which case its reads
+// IsNonParticipant reports whether the account is not a participant of the chat, in which case its reads
 // are audited. It is always false for a waiting chat.
-func (c *Chat) ForeignTo(account string) bool {
+func (c *Chat) IsNonParticipant(account string) bool {
 	return c.State != Waiting && !slices.Contains(c.parties(), account)
 }
 
@@ -403,8 +403,8 @@ type OpenChat struct {
 
 	Invited bool `since:"6"` // see Chat.Invited
 
-	FieldLines uint64 `since:"7"` // how many lines at the end of Question are fields; see AnswerSpan
-	ExtraLines uint64 `since:"8"` // see AnswerSpan.Extra
+	FieldLines uint64 `since:"7"` // how many lines at the end of Question are fields; see PreChatSpan
+	ExtraLines uint64 `since:"8"` // see PreChatSpan.Extra
 
 	MoreAnswers [MaxFormQuestions - MaxPreChatQuestions]FieldValue `since:"7"` // continues Answers
 }

@@ -220,7 +220,7 @@ func (s *state) undoHeldAnswer(chat *Chat) (Result, bool) {
 	}
 
 	held := &HeldText{Account: me, Chat: chat.Number, Text: textOf(own), At: s.now, Why: undoAnswer}
-	if was := get[HeldText](s, held.key()); was != nil && s.now.Sub(was.At) <= s.timeout(TimeoutHeld) {
+	if was := get[HeldText](s, held.key()); was != nil && s.now.Sub(was.At) <= s.timeout(TimeoutHeldText) {
 		if was.Why != undoAnswer {
 			s.displaceHeld(held) // it may never have been meant for the patron
 		} else {
@@ -269,9 +269,9 @@ func (r Reader) RepliesByMail(number uint64) (left bool, to string, until Time, 
 	return true, patronReplyAddress(r.src, chat), until, nil
 }
 
-// MailedTo maps the number of each emailed message of a chat to its recipients. An email counts as
+// EmailedRecipients maps the number of each emailed message of a chat to its recipients. An email counts as
 // sent once its text is final, unless it was cancelled or failed.
-func (r Reader) MailedTo(chat uint64) (map[uint64][]string, error) {
+func (r Reader) EmailedRecipients(chat uint64) (map[uint64][]string, error) {
 	if _, lines, err := r.chat(chat); !lines {
 		return nil, err
 	}

@@ -111,8 +111,8 @@ type BanNetwork struct {
 
 // Values of BanSettled events.
 const (
-	BanReachesBrowser = "browser"
-	BanReachesAddress = "address"
+	BanScopeBrowser   = "browser"
+	BanScopeIPAddress = "address"
 )
 
 func (x *BanNetwork) apply(s *state) (Result, error) {
@@ -130,12 +130,12 @@ func (x *BanNetwork) apply(s *state) (Result, error) {
 		return Result{}, nil
 	}
 
-	reach := BanReachesBrowser
+	reach := BanScopeBrowser
 	if x.Mark != "" {
-		reach = BanReachesAddress
+		reach = BanScopeIPAddress
 		put(s, &Ban{Mark: x.Mark, Chat: x.Chat, By: b.By, Until: b.Until, Department: b.Department})
 	}
-	if b.Department == "" || b.Reach == reach || b.Reach == BanReachesAddress {
+	if b.Department == "" || b.Reach == reach || b.Reach == BanScopeIPAddress {
 		return Result{}, nil
 	}
 

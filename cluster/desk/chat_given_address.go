@@ -61,9 +61,9 @@ func patronGaveAddress(src ReadTx, t *Ticket) bool {
 	return containsAddress(givenAddresses(src, loadOr(src, &Chat{Number: t.Chat})), t.Email)
 }
 
-// GivenAddresses returns the addresses that a chat's patron has entered, verified or mentioned, in
+// PatronEmailAddresses returns the addresses that a chat's patron has entered, verified or mentioned, in
 // lower case. Any other address may be another person's. Only nodes may read them.
-func (r Reader) GivenAddresses(number uint64) []string {
+func (r Reader) PatronEmailAddresses(number uint64) []string {
 	if r.who.Kind != NodeKind {
 		return nil
 	}

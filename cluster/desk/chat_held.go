@@ -9,7 +9,7 @@ import (
 
 // HeldText is a message that was not delivered, for example because it looked like a mistyped command.
 // Its author can still send it. Each account has at most one current text per chat. The author's next
-// message, held text or DisplaceHeld displaces it. Displaced texts are numbered and can be sent only
+// message, held text or SetAsideHeldText displaces it. Displaced texts are numbered and can be sent only
 // by number, so that a request to send the current one never sends an abandoned one.
 type HeldText struct {
 	Account string `departure:"own"`
@@ -45,14 +45,14 @@ func heldRange(account string, chat uint64) Range {
 // EarlierHeldTexts returns the actor's displaced, unexpired held texts in a chat, oldest first.
 func (r Reader) EarlierHeldTexts(chat uint64, now Time) []*HeldText {
 	return slices.DeleteFunc(scan[HeldText](r.src, heldRange(r.who.ID, chat)), func(t *HeldText) bool {
-		return t.N == 0 || now.Sub(t.At) > r.Timeout(TimeoutHeld)
+		return t.N == 0 || now.Sub(t.At) > r.Timeout(TimeoutHeldText)
 	})
 }
 
 // HeldTexts returns the actor's unexpired held texts in all chats, both current and displaced.
 func (r Reader) HeldTexts(now Time) []*HeldText {
 	all := scan[HeldText](r.src, Range{Prefix: string(key("").word(r.who.ID))})
-	return slices.DeleteFunc(all, func(t *HeldText) bool { return now.Sub(t.At) > r.Timeout(TimeoutHeld) })
+	return slices.DeleteFunc(all, func(t *HeldText) bool { return now.Sub(t.At) > r.Timeout(TimeoutHeldText) })
 }
 
 // ChatsWithHeldText returns the chats in which the actor has a current, unexpired held text.
@@ -106,10 +106,10 @@ func (s *state) displaceHeldByMessage(m *ChatMessage) {
 	s.emitTo(m.By, Event{Kind: TextHeld, Chat: m.Chat, Staff: m.By, Value: ValueReplaced})
 }
 
-// DisplaceHeld numbers the actor's current held text in a chat, because they have moved on from it.
-type DisplaceHeld struct{ Chat uint64 }
+// SetAsideHeldText numbers the actor's current held text in a chat, because they have moved on from it.
+type SetAsideHeldText struct{ Chat uint64 }
 
-func (x *DisplaceHeld) apply(s *state) (Result, error) {
+func (x *SetAsideHeldText) apply(s *state) (Result, error) {
 	if s.env.Actor.Kind != StaffKind {
 		return Result{}, refuse(NotAllowed)
 	}
@@ -152,23 +152,23 @@ func (x *HoldText) apply(s *state) (Result, error) {
 	return result, nil
 }
 
-// SendHeld sends the text that was held back for a chat.
-type SendHeld struct {
+// SendHeldText sends the text that was held back for a chat.
+type SendHeldText struct {
 	Chat    uint64
 	Holding bool   `since:"6"` // as PostChatMessage.Holding
 	N       uint64 `since:"6"` // as HeldText.N
 }
 
 // asSent returns a copy without Holding, which a retry cannot derive once the text has been sent.
-func (x *SendHeld) asSent() Command {
+func (x *SendHeldText) asSent() Command {
 	sent := *x
 	sent.Holding = false
 	return &sent
 }
 
-func (x *SendHeld) apply(s *state) (Result, error) {
+func (x *SendHeldText) apply(s *state) (Result, error) {
 	t := s.heldText(x.Chat, x.N)
-	if t == nil || s.now.Sub(t.At) > s.timeout(TimeoutHeld) {
+	if t == nil || s.now.Sub(t.At) > s.timeout(TimeoutHeldText) {
 		return Result{}, refuseField(NotFound, FieldHeld)
 	}
 	if err := checkText(t.Text, FieldText); err != nil {
@@ -182,13 +182,13 @@ func (x *SendHeld) apply(s *state) (Result, error) {
 // HeldDropped is the Value of the TextHeld event for a text that was edited or discarded.
 const HeldDropped = "dropped"
 
-// DropHeld discards the actor's held text for a chat, if there is one.
-type DropHeld struct {
+// DiscardHeldText discards the actor's held text for a chat, if there is one.
+type DiscardHeldText struct {
 	Chat uint64
 	N    uint64 `since:"6"` // as HeldText.N
 }
 
-func (x *DropHeld) apply(s *state) (Result, error) {
+func (x *DiscardHeldText) apply(s *state) (Result, error) {
 	if s.env.Actor.Kind != StaffKind {
 		return Result{}, refuse(NotAllowed)
 	}

@@ -114,7 +114,7 @@ func canBeCalled(src ReadTx, account string) bool {
 // canBeCalled reports whether a call for help reaches a session: staff pages show it even to those
 // who are off duty.
 func (x *Session) canBeCalled() bool {
-	return x.Live() && (x.FrontEnd == WebFrontEnd || (x.Show != NoShow && x.Priority >= 0))
+	return x.Live() && (x.FrontEnd == WebFrontEnd || (x.Show != ShowNone && x.Priority >= 0))
 }
 
 // callEverybody escalates or repeats a call to all staff on duty; see callable.
@@ -317,14 +317,14 @@ func (x *AnswerHelpCall) apply(s *state) (Result, error) {
 	return s.answerHelp(chat, u, me, notified), nil
 }
 
-// ReportHelp records that a call for help was delivered by email or an external alert. Nodes only.
+// ReportHelpCall records that a call for help was delivered by email or an external alert. Nodes only.
 // For sessions, RingReceived does the same.
-type ReportHelp struct {
+type ReportHelpCall struct {
 	Chat      uint64
 	Recipient HelpRecipient
 }
 
-func (x *ReportHelp) apply(s *state) (Result, error) {
+func (x *ReportHelpCall) apply(s *state) (Result, error) {
 	chat := get[Chat](s, chatKey(x.Chat))
 	switch {
 	case chat == nil:

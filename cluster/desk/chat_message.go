@@ -41,7 +41,7 @@ type ChatMessage struct {
 	// Holding marks a holding reply, such as "One moment, please". The patron keeps waiting.
 	Holding bool `since:"6"`
 
-	Answers AnswerSpan `since:"6"` // the part of Text that answers pre-chat questions
+	Answers PreChatSpan `since:"6"` // the part of Text that answers pre-chat questions
 }
 
 func (m *ChatMessage) table() Table        { return "line" }
@@ -264,7 +264,7 @@ func (s *state) resentReply(hash string) (Result, bool) {
 	}
 
 	r := get[resend](s, resendKey(s.env.Actor.ID, hash))
-	if r == nil || r.Session == s.env.Actor.Session || s.now.Sub(r.At) > s.timeout(TimeoutHeld) {
+	if r == nil || r.Session == s.env.Actor.Session || s.now.Sub(r.At) > s.timeout(TimeoutHeldText) {
 		return Result{}, false
 	}
 	if o := get[Session](s, key("").word(r.Session)); o != nil && o.Live() {

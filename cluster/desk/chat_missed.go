@@ -181,7 +181,7 @@ func (r Reader) MissedChat(chat *Chat) MissedChat {
 		Answered:   chat.Answered,
 	}
 
-	if l := r.Question(chat); l != nil {
+	if l := r.WaitingQuestion(chat); l != nil {
 		m.First = shorten(l.Body())
 	}
 	return m
@@ -208,9 +208,9 @@ func (t *Ticket) FromMissedChat() bool {
 	return t.Missed || (t.Chat != 0 && t.By == "") // Missed is unset before level 6
 }
 
-// Question returns the message that started the patron's wait: the first message, or the first after
+// WaitingQuestion returns the message that started the patron's wait: the first message, or the first after
 // the last reply. It returns nil if that message was deleted or the actor may not read it.
-func (r Reader) Question(chat *Chat) *ChatMessage {
+func (r Reader) WaitingQuestion(chat *Chat) *ChatMessage {
 	if _, lines := r.access(chat); !lines {
 		return nil
 	}

@@ -22,9 +22,9 @@ func TestGoodbyeInNoStoreChatCreatesNoTicket(t *testing.T) {
 	s := newShift(t)
 	patron, chat := s.openNoStoreChat()
 	s.do(ana, &desk.ClaimChat{Chat: chat})
-	s.postLine(ana, chat, "Second floor.")
+	s.postChatMessage(ana, chat, "Second floor.")
 	s.do(patron, &desk.LeaveChat{Chat: chat})
-	s.postLine(ana, chat, "Goodbye!")
+	s.postChatMessage(ana, chat, "Goodbye!")
 	s.closeChat(ana, chat)
 
 	s.advance(31 * time.Minute)
@@ -36,7 +36,7 @@ func TestUndeliveredAnswerInNoStoreChatStaysListed(t *testing.T) {
 	patron, chat := s.openNoStoreChat()
 	s.do(ana, &desk.ClaimChat{Chat: chat})
 	s.do(patron, &desk.LeaveChat{Chat: chat})
-	s.postLine(ana, chat, "Second floor.")
+	s.postChatMessage(ana, chat, "Second floor.")
 	s.closeChat(ana, chat)
 
 	s.advance(time.Hour)

@@ -125,7 +125,7 @@ func (x *LeaveChat) apply(s *state) (Result, error) {
 		put(s, chat)
 	}
 	if x.Helped && chat.State == Waiting {
-		chat.FollowUp = Nowhere
+		chat.FollowUp = WaitNowhere
 		chat.Helped = true
 	}
 

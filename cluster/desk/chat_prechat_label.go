@@ -9,9 +9,9 @@ import (
 	"unicode/utf8"
 )
 
-// Labelled returns "label: value", without the colon if the label ends in punctuation such as a
-// question mark or a colon. It is the format of the lines in an AnswerSpan, so it must not change.
-func Labelled(label, value string) string {
+// LabelledValue returns "label: value", without the colon if the label ends in punctuation such as a
+// question mark or a colon. It is the format of the lines in an PreChatSpan, so it must not change.
+func LabelledValue(label, value string) string {
 	if last, _ := utf8.DecodeLastRuneInString(label); endsLabel(last) {
 		return label + " " + value
 	}
@@ -22,14 +22,14 @@ func Labelled(label, value string) string {
 // abbreviation.
 func endsLabel(r rune) bool { return r != '.' && unicode.Is(unicode.Terminal_Punctuation, r) }
 
-// labelledLine is a line of an AnswerSpan, split into label and value.
+// labelledLine is a line of an PreChatSpan, split into label and value.
 type labelledLine struct {
-	FieldValue            // Name is the label without its closing punctuation; "" if the line has none
-	choice     NameChoice // of its question
-	known      bool       // the label is that of a current or retired question
+	FieldValue                // Name is the label without its closing punctuation; "" if the line has none
+	choice     PersonNameFlag // of its question
+	known      bool           // the label is that of a current or retired question
 }
 
-// parseLabelled reverses Labelled. It tries the questions of d, which may be nil, and otherwise takes
+// parseLabelled reverses LabelledValue. It tries the questions of d, which may be nil, and otherwise takes
 // the label to end at its first punctuation.
 func parseLabelled(d *Department, line string) labelledLine {
 	out := labelledLine{FieldValue: FieldValue{Value: line}}
@@ -39,7 +39,7 @@ func parseLabelled(d *Department, line string) labelledLine {
 	}
 
 	for _, q := range questions {
-		for _, prefix := range []string{Labelled(q.Title(), ""), q.Title() + ": "} { // the latter before level 7
+		for _, prefix := range []string{LabelledValue(q.Title(), ""), q.Title() + ": "} { // the latter before level 7
 			// One label may begin with another, so the longest wins.
 			if value, ok := strings.CutPrefix(line, prefix); ok && len(value) < len(out.Value) {
 				out = labelledLine{FieldValue: FieldValue{Value: value}, choice: q.HoldsName, known: true}

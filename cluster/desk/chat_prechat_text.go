@@ -7,16 +7,16 @@ import (
 	"strings"
 )
 
-// AnswerSpan locates the fields that the widget appends to the patron's question as paragraphs of
+// PreChatSpan locates the fields that the widget appends to the patron's question as paragraphs of
 // Labelled lines: answers to pre-chat questions and, from level 7, extra fields from forms, the
 // API and the embedding page. They often identify the patron, so retention
 // deletes them. The span is stored because labels can change, and counts lines instead of bytes so
 // that it survives redaction.
-type AnswerSpan struct {
+type PreChatSpan struct {
 	Line  uint64 // index of the first answer's line, from 0
 	Count uint64 // 0 = no answers
 
-	// NameLines has bit i set if line i of the span answers a field with NameYes. It still applies
+	// NameLines has bit i set if line i of the span answers a field with PersonNameYes. It still applies
 	// after the field is relabelled or the conversation is transferred.
 	NameLines uint64 `since:"8"`
 
@@ -25,15 +25,15 @@ type AnswerSpan struct {
 
 // locateAnswers finds the fields in a new question. They are its last fieldLines lines, after a blank
 // one. Without that count, only the department's pre-chat questions are recognised, by their labels.
-func (s *state) locateAnswers(department, text string, fieldLines, extraLines uint64) AnswerSpan {
+func (s *state) locateAnswers(department, text string, fieldLines, extraLines uint64) PreChatSpan {
 	if !strings.Contains(text, "\n\n") {
-		return AnswerSpan{}
+		return PreChatSpan{}
 	}
 
 	d := loadOr(s.tx, &Department{ID: department})
 	lines := strings.Split(text, "\n")
 	if total := uint64(len(lines)); fieldLines != 0 && fieldLines < total-1 && lines[total-fieldLines-1] == "" {
-		return AnswerSpan{Line: total - fieldLines, Count: fieldLines, Extra: min(extraLines, fieldLines)}.withNames(d, text)
+		return PreChatSpan{Line: total - fieldLines, Count: fieldLines, Extra: min(extraLines, fieldLines)}.withNames(d, text)
 	}
 
 	isAnswer := func(line string) bool {
@@ -49,13 +49,13 @@ func (s *state) locateAnswers(department, text string, fieldLines, extraLines ui
 		for end < len(lines) && isAnswer(lines[end]) {
 			end++
 		}
-		return AnswerSpan{Line: uint64(first), Count: uint64(end - first)}.withNames(d, text)
+		return PreChatSpan{Line: uint64(first), Count: uint64(end - first)}.withNames(d, text)
 	}
-	return AnswerSpan{}
+	return PreChatSpan{}
 }
 
 // lines returns the lines of text that the span covers.
-func (a AnswerSpan) lines(text string) []string {
+func (a PreChatSpan) lines(text string) []string {
 	if a.Count == 0 {
 		return nil
 	}
@@ -66,7 +66,7 @@ func (a AnswerSpan) lines(text string) []string {
 }
 
 // split returns each answer in text with its label. The further lines of an answer are indented.
-func (a AnswerSpan) split(text string) (answers []string) {
+func (a PreChatSpan) split(text string) (answers []string) {
 	lines := strings.Split(text, "\n")
 	if a.Line+a.Count > uint64(len(lines)) {
 		return nil
@@ -83,7 +83,7 @@ func (a AnswerSpan) split(text string) (answers []string) {
 }
 
 // removeFrom returns text without the answers and the blank line before them.
-func (a AnswerSpan) removeFrom(text string) string {
+func (a PreChatSpan) removeFrom(text string) string {
 	if a.Count == 0 {
 		return text
 	}
@@ -98,7 +98,7 @@ func (a AnswerSpan) removeFrom(text string) string {
 
 // KeepExtraFields returns text with its extra fields, but without the answers to pre-chat questions.
 // For a text from before level 8, which does not tell them apart, it removes both.
-func (a AnswerSpan) KeepExtraFields(text string) string {
+func (a PreChatSpan) KeepExtraFields(text string) string {
 	a.Count -= a.Extra
 	return a.removeFrom(text)
 }
@@ -125,13 +125,13 @@ func bodyOf(messages []*ChatMessage) string {
 
 func (m *ChatMessage) dropAnswers() {
 	m.Text = m.Body()
-	m.Answers = AnswerSpan{}
+	m.Answers = PreChatSpan{}
 }
 
 // dropAnswers also gives an entry that refers to chat messages its own copy of their text.
 func (e *TicketEntry) dropAnswers(src ReadTx) {
 	e.Text = e.Body()
-	e.Answers = AnswerSpan{}
+	e.Answers = PreChatSpan{}
 	if messages := messagesOfEntry(src, e); len(messages) > 0 {
 		e.Text = bodyOf(messages)
 	}

@@ -17,8 +17,8 @@ type WaitPromise struct {
 	Replied  bool `since:"7"` // staff have replied since, so it ends without an apology
 }
 
-// MaxPromise is the longest wait that can be promised, in minutes.
-const MaxPromise = 60
+// MaxPromiseMinutes is the longest wait that can be promised, in minutes.
+const MaxPromiseMinutes = 60
 
 // PromiseWait promises the patron that the actor will be with them within Minutes (!wait).
 // Colleagues see the promise too. Meanwhile a waiting chat doesn't ring, and others need Force to
@@ -49,7 +49,7 @@ func (x *PromiseWait) apply(s *state) (Result, error) {
 	switch at, over := chat.ended(); {
 	case s.env.Actor.Kind != StaffKind:
 		return Result{}, refuse(NotAllowed)
-	case x.Minutes == 0 || x.Minutes > MaxPromise:
+	case x.Minutes == 0 || x.Minutes > MaxPromiseMinutes:
 		return Result{}, refuseField(Invalid, FieldMinutes)
 	case checkShort(x.Text, FieldText, 500) != nil:
 		return Result{}, refuseField(Invalid, FieldText)

@@ -11,9 +11,9 @@ import (
 // maxQuoteBytes limits the text that a reply quotes.
 const maxQuoteBytes = 80
 
-// Quotation returns the prefix with which a staff reply quotes l: "> ", its first words and a
+// QuotePrefix returns the prefix with which a staff reply quotes l: "> ", its first words and a
 // newline.
-func (m *ChatMessage) Quotation() string {
+func (m *ChatMessage) QuotePrefix() string {
 	text := strings.Join(strings.Fields(m.Body()), " ")
 	if len(text) > maxQuoteBytes {
 		text = CutBytes(text, maxQuoteBytes)
@@ -26,7 +26,7 @@ func (m *ChatMessage) Quotation() string {
 }
 
 // cutQuotation returns reply without its leading quotation of l. A shortened quotation may end
-// anywhere, because redacting a word of l moves the point at which Quotation cuts it.
+// anywhere, because redacting a word of l moves the point at which QuotePrefix cuts it.
 func (m *ChatMessage) cutQuotation(reply string) (rest string, found bool) {
 	first, rest, _ := strings.Cut(reply, "\n")
 	whole := "> " + strings.Join(strings.Fields(m.Body()), " ")

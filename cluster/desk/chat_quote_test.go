@@ -14,8 +14,8 @@ const quotedMessage = "My PIN is 4711 and I am in the hospital until the end of 
 func TestQuotationIsRedactedAfterOneOfItsWords(t *testing.T) {
 	s := newShift(t)
 	chat := s.claimNewChat("")
-	s.postLine(mia, chat, quotedMessage)
-	s.postLine(ana, chat, (&desk.ChatMessage{Text: quotedMessage}).Quotation()+"Renewed.")
+	s.postChatMessage(mia, chat, quotedMessage)
+	s.postChatMessage(ana, chat, (&desk.ChatMessage{Text: quotedMessage}).QuotePrefix()+"Renewed.")
 	s.do(ana, &desk.RedactChatMessage{Chat: chat, Word: "4711"})
 	s.do(ana, &desk.RedactChatMessage{Chat: chat, MessageNumber: 2})
 
@@ -29,9 +29,9 @@ func TestQuotationIsRedactedAfterOneOfItsWords(t *testing.T) {
 func TestRedactionRemovesSentEmailWithQuotation(t *testing.T) {
 	s := newShift(t)
 	chat := s.claimNewChat(miaAddress)
-	s.postLine(mia, chat, quotedMessage)
+	s.postChatMessage(mia, chat, quotedMessage)
 	s.do(mia, &desk.LeaveChat{Chat: chat})
-	s.postLine(ana, chat, (&desk.ChatMessage{Text: quotedMessage}).Quotation()+"Renewed.")
+	s.postChatMessage(ana, chat, (&desk.ChatMessage{Text: quotedMessage}).QuotePrefix()+"Renewed.")
 	s.advance(2 * time.Minute)
 
 	var answer *desk.TicketEntry

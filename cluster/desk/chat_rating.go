@@ -41,9 +41,9 @@ func (c *Chat) RatingDepartment() string {
 	return c.Department
 }
 
-// SeesRating reports whether a chat has a rating that pages and search may show to the actor. A
+// CanSeeRating reports whether a chat has a rating that pages and search may show to the actor. A
 // transcript names who answered, so its rating is a per-person statistic.
-func (r Reader) SeesRating(chat *Chat) bool {
+func (r Reader) CanSeeRating(chat *Chat) bool {
 	department := chat.RatingDepartment()
-	return department != "" && r.SeesStaffStats(department)
+	return department != "" && r.CanSeeStaffStats(department)
 }

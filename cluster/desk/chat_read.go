@@ -40,14 +40,14 @@ func (r Reader) access(chat *Chat) (ok, lines bool) {
 		return ok, ok
 	}
 
-	o := r.ObjectOf(chat, d)
+	o := r.AccessObjectOf(chat, d)
 	if !CanRead(*r.who, chat.State, o) {
 		return false, false
 	}
 
 	lines = !IsOnlyRungAsFallback(*r.who, o)
 	if !lines {
-		*chat = *chat.Unnamed()
+		*chat = *chat.WithoutPatronDetails()
 	}
 	return true, lines
 }

@@ -166,8 +166,8 @@ func (s *state) redact(chat *Chat, m *ChatMessage, text string) Result {
 // Removed reports whether the whole message was removed.
 func (m *ChatMessage) Removed() bool { return m.Redacted && m.Text == redactedMask }
 
-// Removable reports whether a message is a text or a file that has not been removed.
-func (r Reader) Removable(m *ChatMessage) bool {
+// IsRemovableMessage reports whether a message is a text or a file that has not been removed.
+func (r Reader) IsRemovableMessage(m *ChatMessage) bool {
 	hasText := !m.Removed() && m.Text != erasedMask
 	return m.From != FromSystem && (hasText || r.chatMessageFile(m) != nil)
 }

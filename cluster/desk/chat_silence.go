@@ -99,9 +99,9 @@ func (s *state) endSilent(chat *Chat) Result {
 	return result
 }
 
-// SilenceNear reports whether a chat's patron counts as silent, or is at least halfway there. Only
+// IsPatronNearlySilent reports whether a chat's patron counts as silent, or is at least halfway there. Only
 // then is their typing worth a PatronIsHere.
-func (r Reader) SilenceNear(chat *Chat, now Time) bool {
+func (r Reader) IsPatronNearlySilent(chat *Chat, now Time) bool {
 	if chat.State != Claimed || chat.Left() {
 		return false
 	}

@@ -63,9 +63,9 @@ func (x *ChatSlots) Last(slot uint64) *SlotUse {
 	return nil
 }
 
-// UseOf returns a chat's slot assignment as of event seq, or the current one if seq is 0. It
+// SlotUseAt returns a chat's slot assignment as of event seq, or the current one if seq is 0. It
 // returns nil if the chat had its own JID.
-func (x *ChatSlots) UseOf(chat, seq uint64) (found *SlotUse) {
+func (x *ChatSlots) SlotUseAt(chat, seq uint64) (found *SlotUse) {
 	if x == nil {
 		return nil
 	}
@@ -85,9 +85,9 @@ func (x *ChatSlots) UseOf(chat, seq uint64) (found *SlotUse) {
 	return found
 }
 
-// SlotOf returns the slot number that UseOf finds, or 0.
+// SlotOf returns the slot number that SlotUseAt finds, or 0.
 func (x *ChatSlots) SlotOf(chat, seq uint64) uint64 {
-	if u := x.UseOf(chat, seq); u != nil {
+	if u := x.SlotUseAt(chat, seq); u != nil {
 		return u.Slot
 	}
 	return 0
@@ -156,7 +156,7 @@ func (s *state) updateChatSlots(chat *Chat, seq uint64) {
 		return
 	}
 
-	if u := x.UseOf(chat.Number, 0); u != nil { // the slot has not been reused
+	if u := x.SlotUseAt(chat.Number, 0); u != nil { // the slot has not been reused
 		u.Ended = 0
 		put(s, x)
 	} else if slot := x.freeSlot(s.now); x.On && slot != 0 {

@@ -9,11 +9,11 @@ import (
 
 // A waiting chat is unattended while no staff who could claim it are on duty. It stays in the
 // queue, and its patron is notified when this begins and ends. Staff who lose their connection on
-// duty still count as present until their TimerAbsent timer expires, after TimeoutOperatorGrace.
+// duty still count as present until their TimerStaffReconnect timer expires, after TimeoutOperatorGrace.
 
 // dutyChanged updates the waiting chats after a change in an account's duty state.
 func (s *state) dutyChanged(account string, was, now DutyState) {
-	absent := &Timer{Kind: TimerAbsent, Name: account, At: s.now.Add(s.timeout(TimeoutOperatorGrace))}
+	absent := &Timer{Kind: TimerStaffReconnect, Name: account, At: s.now.Add(s.timeout(TimeoutOperatorGrace))}
 	if now == DutyGone && onDuty(was) {
 		put(s, absent)
 		return
@@ -26,14 +26,14 @@ func (s *state) dutyChanged(account string, was, now DutyState) {
 // signedOff cancels the grace period of an account that left deliberately.
 func (s *state) signedOff(account string) {
 	if s.inGracePeriod(account) {
-		remove(s, &Timer{Kind: TimerAbsent, Name: account})
+		remove(s, &Timer{Kind: TimerStaffReconnect, Name: account})
 		s.updateUnattended()
 	}
 }
 
 // inGracePeriod reports whether the account lost its connection on duty and is within the grace period.
 func (s *state) inGracePeriod(account string) bool {
-	return get[Timer](s, (&Timer{Kind: TimerAbsent, Name: account}).key()) != nil
+	return get[Timer](s, (&Timer{Kind: TimerStaffReconnect, Name: account}).key()) != nil
 }
 
 // updateUnattended recomputes Unattended for all waiting chats and notifies patrons of changes.
@@ -102,7 +102,7 @@ func (s *state) staffed(chat *Chat, d *Department) bool {
 		}
 	}
 
-	return slices.ContainsFunc(find[Timer](s, Range{Prefix: string(timerKey(TimerAbsent, 0))}), func(absent *Timer) bool {
+	return slices.ContainsFunc(find[Timer](s, Range{Prefix: string(timerKey(TimerStaffReconnect, 0))}), func(absent *Timer) bool {
 		p := get[Staff](s, staffKey(absent.Name))
 		return p.enabled() && (overlap(departments, p.Departments) || slices.Contains(own, p.Account))
 	})

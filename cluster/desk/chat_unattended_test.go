@@ -57,7 +57,7 @@ func TestUnattendedChats(t *testing.T) {
 		told  string // after each step
 	}{
 		{"!off and !on", []step{off, as("ana", &desk.SetDuty{On: true})}, "unattended, attended"},
-		{"Off on the board", []step{as("ana", &desk.SetShow{ID: ana, Show: desk.NoShow})}, "unattended"},
+		{"Off on the board", []step{as("ana", &desk.SetShow{ID: ana, Show: desk.ShowNone})}, "unattended"},
 		{"the client quits", []step{as("", &desk.CloseSession{ID: ana, SignedOff: true}), connect("ben")}, "unattended, attended"},
 		{"signing out", signOut, "-, -, -, -, unattended"},
 		{"closing time", []step{closeSoon, pass(10 * time.Second)}, "-, unattended"},

@@ -317,7 +317,7 @@ func (r Reader) UrgentPage(p PageRequest) Page[*UrgentChat] {
 	return tableListing(true, r.maySettle).page(r.src, p)
 }
 
-// ObjectOf returns the authorization object for a chat in department d, which may be nil.
-func (r Reader) ObjectOf(chat *Chat, d *Department) AccessObject {
+// AccessObjectOf returns the authorization object for a chat in department d, which may be nil.
+func (r Reader) AccessObjectOf(chat *Chat, d *Department) AccessObject {
 	return withChatRestrictions(r.src, objectOf(chat, d), chat)
 }

@@ -68,7 +68,7 @@ func (x *SendAddressCode) apply(s *state) (Result, error) {
 		return Result{}, refuse(NotAllowed)
 	}
 
-	if err := chat.TakesCode(); err != nil {
+	if err := chat.CheckCanSendCode(); err != nil {
 		return Result{}, err
 	}
 	if chat.Email != x.Email {
@@ -81,8 +81,8 @@ func (x *SendAddressCode) apply(s *state) (Result, error) {
 	return result, nil
 }
 
-// TakesCode returns an error if a verification code can't be sent to the chat's patron.
-func (c *Chat) TakesCode() error {
+// CheckCanSendCode returns an error if a verification code can't be sent to the chat's patron.
+func (c *Chat) CheckCanSendCode() error {
 	at, over := c.ended()
 	switch {
 	case over:

@@ -33,12 +33,12 @@ type WaitChannel string
 
 // The values of WaitChannel.
 const (
-	InQueue   WaitChannel = "queue"
-	WithOwner WaitChannel = "owner"
-	InMissed  WaitChannel = "missed"
-	InTicket  WaitChannel = "ticket"
-	InWrapUp  WaitChannel = "wrap-up" // only as Chat.FollowUp: the owner decides whether they still wait
-	Nowhere   WaitChannel = "nowhere" // only as Chat.FollowUp: the patron has said that they need no answer
+	WaitInQueue      WaitChannel = "queue"
+	WaitWithAssignee WaitChannel = "owner"
+	WaitInMissedList WaitChannel = "missed"
+	WaitInTicket     WaitChannel = "ticket"
+	WaitInWrapUp     WaitChannel = "wrap-up" // only as Chat.FollowUp: the owner decides whether they still wait
+	WaitNowhere      WaitChannel = "nowhere" // only as Chat.FollowUp: the patron has said that they need no answer
 )
 
 // Waiter describes where a chat's patron waits for a reply. It is zero if they aren't waiting, or
@@ -54,15 +54,15 @@ type Waiter struct {
 func waiterOf(src ReadTx, chat *Chat) Waiter {
 	switch chat.List() {
 	case Waiting:
-		return Waiter{Channel: InQueue, Since: chat.Since}
+		return Waiter{Channel: WaitInQueue, Since: chat.Since}
 	case Missed:
-		return Waiter{Channel: InMissed, Since: chat.Since}
+		return Waiter{Channel: WaitInMissedList, Since: chat.Since}
 	case Claimed:
 		x := lastExchange(src, chat)
 		transferred := x.answer != nil && x.answer.By != chat.Owner && x.answer.At <= chat.ClaimedAt
 		owed := chat.Owed && chat.Promise.Until == 0 // a promise has a countdown of its own
 		if x.unanswered(chat) || transferred || owed || chat.Unreachable() {
-			return Waiter{Channel: WithOwner, Since: x.since, For: chat.Owner}
+			return Waiter{Channel: WaitWithAssignee, Since: x.since, For: chat.Owner}
 		}
 	}
 	return Waiter{}
@@ -104,11 +104,11 @@ func LongestWait(a, b Time) int {
 // ended chat.
 func (c *Chat) List() ChatState {
 	switch {
-	case c.FollowUp == InMissed:
+	case c.FollowUp == WaitInMissedList:
 		return Missed
-	case c.FollowUp == InTicket && c.State == Missed:
+	case c.FollowUp == WaitInTicket && c.State == Missed:
 		return Ticketed
-	case c.FollowUp == Nowhere && c.State == Missed:
+	case c.FollowUp == WaitNowhere && c.State == Missed:
 		return Dismissed
 	}
 	return c.State
@@ -148,7 +148,7 @@ func (s *state) markOutOfReach(chat *Chat) {
 
 // markReached records that the widget delivers replies again. The caller stores the chat.
 func (s *state) markReached(chat *Chat) {
-	if chat.OutOfReach && chat.FollowUp == InMissed && !lastExchange(s.tx, chat).waits {
+	if chat.OutOfReach && chat.FollowUp == WaitInMissedList && !lastExchange(s.tx, chat).waits {
 		s.markWaitMoved(chat)
 	}
 	chat.OutOfReach = false

@@ -27,13 +27,13 @@ func TestHoldingReplyKeepsPatronWaiting(t *testing.T) {
 	chat := s.claimNewChat("")
 	s.postHoldingReply(chat)
 	s.advance(time.Hour)
-	s.expectWaiter(chat, desk.Waiter{Channel: desk.WithOwner, Since: asked, For: "ana"})
+	s.expectWaiter(chat, desk.Waiter{Channel: desk.WaitWithAssignee, Since: asked, For: "ana"})
 
 	s.do(ana, &desk.CorrectChatMessage{Chat: chat, MessageNumber: 2, Text: "In your account."})
 	s.expectWaiter(chat, desk.Waiter{})
 
 	s.postHoldingReply(chat)
-	s.expectWaiter(chat, desk.Waiter{Channel: desk.WithOwner, Since: s.Now(), For: "ana"})
+	s.expectWaiter(chat, desk.Waiter{Channel: desk.WaitWithAssignee, Since: s.Now(), For: "ana"})
 	s.closeChat(ana, chat)
 	s.expectMissed(chat)
 }
@@ -54,7 +54,7 @@ func TestEmailedHoldingReplyLeavesTicketWaiting(t *testing.T) {
 func TestTypingRestartsSilenceTimeout(t *testing.T) {
 	s := newShift(t)
 	chat := s.claimNewChat("")
-	s.postLine(ana, chat, "Which book?")
+	s.postChatMessage(ana, chat, "Which book?")
 	s.advance(4 * time.Minute)
 	s.do(mia, &desk.PatronIsHere{Chat: chat})
 	s.advance(4 * time.Minute)
@@ -70,7 +70,7 @@ func TestUnseenReplyKeepsChatMissed(t *testing.T) {
 	s.do(mia, &desk.DetachPatron{Chat: chat, Node: "n0"})
 	s.advance(10 * time.Minute)
 	s.do(ana, &desk.ClaimChat{Chat: chat})
-	s.postLine(ana, chat, "In your account.")
+	s.postChatMessage(ana, chat, "In your account.")
 	s.closeChat(ana, chat)
 	s.expectMissed(chat)
 
@@ -94,7 +94,7 @@ func TestPendingTicketKeepsAssignee(t *testing.T) {
 			} {
 				s := newShift(t)
 				chat := s.claimNewChat("")
-				s.postLine(ana, chat, "We will email you.")
+				s.postChatMessage(ana, chat, "We will email you.")
 				tc.request.Chat = chat
 				tc.request.Subject = "Renewal"
 				s.do(ana, &tc.request)
@@ -131,7 +131,7 @@ func TestNoStoreChatIsPurgedAfterLeavingMissedList(t *testing.T) {
 	s := newShift(t)
 	chat := s.do(mia, &desk.OpenChat{ID: "c", Department: "reference", Question: "How?", Node: "n0", NoStore: true}).Chat
 	s.do(ana, &desk.ClaimChat{Chat: chat})
-	s.postLine(ana, chat, "Hello.")
+	s.postChatMessage(ana, chat, "Hello.")
 	s.postHoldingReply(chat)
 	s.closeChat(ana, chat)
 	s.advance(48 * time.Hour)
@@ -175,11 +175,11 @@ func TestUnsentAnswerIsNotJoinedToOtherHeldText(t *testing.T) {
 	s.do(mia, &desk.LeaveChat{Chat: chat})
 	s.do(ana, &desk.HoldText{Chat: chat, Text: "She never pays", Why: "reply"})
 	for _, text := range []string{"Sign in.", "Click Renew."} {
-		s.postLine(ana, chat, text)
+		s.postChatMessage(ana, chat, text)
 		s.do(ana, &desk.UndoChat{Chat: chat})
 	}
 
-	sent := s.do(ana, &desk.SendHeld{Chat: chat})
+	sent := s.do(ana, &desk.SendHeldText{Chat: chat})
 	s.view(ana, func(r desk.Reader) {
 		if got, want := must1(r.ChatMessage(chat, sent.MessageNumber)).Text, "Click Renew."; got != want {
 			t.Errorf("sent %q, want %q", got, want)
@@ -207,7 +207,7 @@ func TestHoldingCandidates(t *testing.T) {
 
 	var got []string
 	s.view(ana, func(r desk.Reader) {
-		for _, savedReply := range must1(r.HoldingCandidates(chat)) {
+		for _, savedReply := range must1(r.HoldingReplyCandidates(chat)) {
 			got = append(got, savedReply.Text)
 		}
 	})

@@ -40,10 +40,10 @@ func (s *state) moveWaits() {
 
 func (s *state) moveWait(chat *Chat) {
 	_, over := chat.ended()
-	if over && chat.State != Dismissed && (chat.FollowUp == InTicket || chat.FollowUp == Nowhere) {
+	if over && chat.State != Dismissed && (chat.FollowUp == WaitInTicket || chat.FollowUp == WaitNowhere) {
 		return
 	}
-	if chat.FollowUp == InTicket {
+	if chat.FollowUp == WaitInTicket {
 		s.takeFromTicket(chat)
 	}
 
@@ -77,14 +77,14 @@ func (s *state) followUp(chat *Chat) {
 	t := s.ownTicket(chat)
 	if chat.Masked || (t == nil && (chat.Email == "" || chat.NoStore)) {
 		if chat.State == Closed {
-			chat.FollowUp = InMissed
+			chat.FollowUp = WaitInMissedList
 			chat.Since = x.since
 			chat.Queued = x.since
 		}
 		return
 	}
 
-	chat.FollowUp = InTicket
+	chat.FollowUp = WaitInTicket
 	put(s, chat)
 	if t != nil {
 		s.giveToTicket(chat, t, x, false)
@@ -201,7 +201,7 @@ func (s *state) beginTicket(chat *Chat, t *Ticket) {
 func (s *state) promiseMail(chat *Chat, answer bool) {
 	t := s.ownTicket(chat)
 	x := lastExchange(s.tx, chat)
-	hasNewLines := answer && x.waits && chat.FollowUp != InTicket
+	hasNewLines := answer && x.waits && chat.FollowUp != WaitInTicket
 	if t == nil || (t.promised() && !hasNewLines && !chat.awaitsFollowUp()) {
 		return
 	}
@@ -218,7 +218,7 @@ func (s *state) promiseMail(chat *Chat, answer bool) {
 
 // awaitsFollowUp reports whether an ended chat is on the missed list or has to be wrapped up.
 func (c *Chat) awaitsFollowUp() bool {
-	return c.List() == Missed || c.FollowUp == InWrapUp
+	return c.List() == Missed || c.FollowUp == WaitInWrapUp
 }
 
 // settleWait records that the patron's messages so far no longer need a reply in the chat.
@@ -233,7 +233,7 @@ func (s *state) settleWait(chat *Chat) {
 
 	chat.Owed = false
 	chat.Undecided = false
-	if chat.FollowUp == InMissed || chat.FollowUp == InWrapUp {
+	if chat.FollowUp == WaitInMissedList || chat.FollowUp == WaitInWrapUp {
 		s.leaveWrapUp(chat)
 		chat.FollowUp = ""
 		s.resumePurge(chat)

@@ -245,7 +245,7 @@ func (e *waitSim) makeTicket(c *conversation, by desk.Actor) {
 
 	c.pending = got.Value == "pending"
 	chat, _ := e.records(c)
-	c.noTicket = c.pending && chat.State != desk.Dismissed && chat.FollowUp != desk.Nowhere
+	c.noTicket = c.pending && chat.State != desk.Dismissed && chat.FollowUp != desk.WaitNowhere
 	c.promised = c.promised || got.Value != "pending"
 }
 
@@ -355,15 +355,15 @@ func (e *waitSim) sightings() map[uint64][]sighting {
 		}
 		for _, account := range []string{"ana", "ben", "lena"} {
 			for _, chat := range r.ChatsToWrapUp(account) {
-				if chat.FollowUp == desk.InWrapUp {
-					seen[chat.Number] = append(seen[chat.Number], sighting{desk.InWrapUp, chat.Since})
+				if chat.FollowUp == desk.WaitInWrapUp {
+					seen[chat.Number] = append(seen[chat.Number], sighting{desk.WaitInWrapUp, chat.Since})
 				}
 			}
 		}
 		for _, f := range []desk.TicketFilter{{Waiting: true}, {State: desk.ListSnoozed}} {
 			for _, t := range r.Tickets(f) {
 				if t.WaitingSince != 0 {
-					seen[t.Chat] = append(seen[t.Chat], sighting{desk.InTicket, t.WaitingSince})
+					seen[t.Chat] = append(seen[t.Chat], sighting{desk.WaitInTicket, t.WaitingSince})
 				}
 			}
 		}
@@ -397,7 +397,7 @@ func (e *waitSim) violation() string {
 	for _, c := range e.all {
 		chat, t := e.records(c)
 		seen := all[c.chat]
-		inTicket := slices.ContainsFunc(seen, func(x sighting) bool { return x.place == desk.InTicket })
+		inTicket := slices.ContainsFunc(seen, func(x sighting) bool { return x.place == desk.WaitInTicket })
 		c.catchUp(chat, t)
 		var since desk.Time
 		for _, x := range seen {

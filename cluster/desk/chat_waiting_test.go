@@ -40,8 +40,8 @@ func (s *testStore) openPatronChat(who desk.Actor, email string) uint64 {
 	}).Chat
 }
 
-// postLine advances the clock by a second, posts a message and returns its time.
-func (s *testStore) postLine(who desk.Actor, chat uint64, text string) desk.Time {
+// postChatMessage advances the clock by a second, posts a message and returns its time.
+func (s *testStore) postChatMessage(who desk.Actor, chat uint64, text string) desk.Time {
 	s.t.Helper()
 	s.advance(time.Second)
 	s.do(who, &desk.PostChatMessage{Chat: chat, Kind: desk.TextMessage, Text: text})
@@ -119,9 +119,9 @@ func TestLaterChatLinesWaitInTicket(t *testing.T) {
 		s.do(ana, &desk.ClaimChat{Chat: chat})
 		ticket := s.do(ana, &desk.OpenTicket{Chat: chat, Answer: "Like this."}).Ticket
 		s.expectWaiter(chat, desk.Waiter{})
-		since := s.postLine(mia, chat, "That didn't work.")
-		s.postLine(mia, chat, "It says blocked.")
-		s.expectWaiter(chat, desk.Waiter{Channel: desk.WithOwner, Since: since, For: "ana"})
+		since := s.postChatMessage(mia, chat, "That didn't work.")
+		s.postChatMessage(mia, chat, "It says blocked.")
+		s.expectWaiter(chat, desk.Waiter{Channel: desk.WaitWithAssignee, Since: since, For: "ana"})
 		s.expectOn("")
 
 		s.closeChat(ana, chat)
@@ -142,13 +142,13 @@ func TestClosingAnAnsweredChatSaysThatNoAnswerIsNeeded(t *testing.T) {
 	s := newShift(t)
 	chat := s.openPatronChat(mia, miaAddress)
 	s.do(ana, &desk.ClaimChat{Chat: chat})
-	s.postLine(ana, chat, "Online.")
-	since := s.postLine(mia, chat, "Thanks!")
+	s.postChatMessage(ana, chat, "Online.")
+	since := s.postChatMessage(mia, chat, "Thanks!")
 	s.closeChat(ana, chat)
 	s.expectOn("")
 	s.expectMissed()
 	s.do(ana, &desk.UndoChat{Chat: chat})
-	s.expectWaiter(chat, desk.Waiter{Channel: desk.WithOwner, Since: since, For: "ana"})
+	s.expectWaiter(chat, desk.Waiter{Channel: desk.WaitWithAssignee, Since: since, For: "ana"})
 }
 
 // An emailed chat message may only say that the answer will follow.
@@ -158,7 +158,7 @@ func TestMailedLineKeepsThePromise(t *testing.T) {
 	s.do(ana, &desk.ClaimChat{Chat: chat})
 	ticket := s.do(ana, &desk.OpenTicket{Chat: chat}).Ticket
 	s.do(mia, &desk.LeaveChat{Chat: chat})
-	s.postLine(ana, chat, "I'll write to you tomorrow.")
+	s.postChatMessage(ana, chat, "I'll write to you tomorrow.")
 	s.advance(5 * time.Minute)
 	if s.ticketNumber(ticket).AnsweredAt == 0 {
 		t.Fatal("the line wasn't mailed")
@@ -171,13 +171,13 @@ func TestNewOwnerRestartsSilenceTimeout(t *testing.T) {
 	s := newShift(t)
 	chat := s.openPatronChat(mia, "")
 	s.do(ana, &desk.ClaimChat{Chat: chat})
-	s.postLine(ana, chat, "Which book?")
+	s.postChatMessage(ana, chat, "Which book?")
 	s.advance(14 * time.Minute)
 	s.do(ana, &desk.TransferChat{Chat: chat, To: "ben"})
 	s.do(ben, &desk.AcceptTransfer{Chat: chat})
-	s.expectWaiter(chat, desk.Waiter{Channel: desk.WithOwner, Since: s.Now(), For: "ben"})
+	s.expectWaiter(chat, desk.Waiter{Channel: desk.WaitWithAssignee, Since: s.Now(), For: "ben"})
 	s.advance(14 * time.Minute)
-	s.postLine(ben, chat, "Are you there?")
+	s.postChatMessage(ben, chat, "Are you there?")
 	s.advance(14 * time.Minute)
 	if got := s.chatNumber(chat); got.State != desk.Claimed {
 		t.Fatalf("the chat is %s", got.State)
@@ -194,20 +194,20 @@ func TestPatronWhoWaitsIsNotSilent(t *testing.T) {
 	s := newShift(t)
 	chat := s.openPatronChat(mia, "")
 	s.do(ana, &desk.ClaimChat{Chat: chat})
-	s.postLine(ana, chat, "Which book?")
-	since := s.postLine(mia, chat, "Is Dune in?")
+	s.postChatMessage(ana, chat, "Which book?")
+	since := s.postChatMessage(mia, chat, "Is Dune in?")
 	s.do(mia, &desk.DetachPatron{Chat: chat, Node: "n0"})
 	s.advance(8 * time.Minute)
 	s.do(mia, &desk.AttachPatron{Chat: chat, Node: "n0"})
 	s.advance(time.Hour)
-	s.expectWaiter(chat, desk.Waiter{Channel: desk.WithOwner, Since: since, For: "ana"})
+	s.expectWaiter(chat, desk.Waiter{Channel: desk.WaitWithAssignee, Since: since, For: "ana"})
 
 	// Once the patron has gone, the chat ends. They wait on a list that all staff see, until the chat
 	// is claimed or dismissed.
 	s.do(mia, &desk.LeaveChat{Chat: chat})
 	s.advance(15 * time.Minute)
 	s.expectMissed(chat)
-	s.expectWaiter(chat, desk.Waiter{Channel: desk.InMissed, Since: since})
+	s.expectWaiter(chat, desk.Waiter{Channel: desk.WaitInMissedList, Since: since})
 	s.view(ana, func(r desk.Reader) {
 		f := r.Stats(desk.StatsFilter{To: s.Now() + 1, Now: s.Now()})
 		if m := r.MissedPage("", desk.PageRequest{Limit: 1000}).Rows[0]; m.First != "Is Dune in?" || f.All.Missed != 0 {
@@ -216,7 +216,7 @@ func TestPatronWhoWaitsIsNotSilent(t *testing.T) {
 	})
 	s.do(ben, &desk.ClaimChat{Chat: chat})
 	s.expectMissed()
-	s.expectWaiter(chat, desk.Waiter{Channel: desk.WithOwner, Since: since, For: "ben"})
+	s.expectWaiter(chat, desk.Waiter{Channel: desk.WaitWithAssignee, Since: since, For: "ben"})
 	s.advance(15 * time.Minute)
 	s.expectMissed(chat)
 	s.do(ben, &desk.DismissChat{Chat: chat, Why: "She came to the desk."})
@@ -335,7 +335,7 @@ func TestPatronWhoFoundTheAnswerDoesNotWait(t *testing.T) {
 	s.expectOn("")
 	s.expectMissed()
 	s.do(mia, &desk.PatronIsHere{Chat: chat})
-	s.expectWaiter(chat, desk.Waiter{Channel: desk.InQueue, Since: s.Now()})
+	s.expectWaiter(chat, desk.Waiter{Channel: desk.WaitInQueue, Since: s.Now()})
 }
 
 func TestPatronMailEndsSnooze(t *testing.T) {
@@ -435,11 +435,11 @@ func TestUrgentChatOutlastsSilence(t *testing.T) {
 	s := newShift(t)
 	chat := s.openPatronChat(mia, "")
 	s.do(ana, &desk.ClaimChat{Chat: chat})
-	s.postLine(ana, chat, "I'm here.")
+	s.postChatMessage(ana, chat, "I'm here.")
 	s.advance(14 * time.Minute)
 	s.do(ana, &desk.MarkUrgent{Chat: chat})
 	s.do(lena, &desk.AnswerHelpCall{Chat: chat})
-	s.postLine(ana, chat, "Take your time.")
+	s.postChatMessage(ana, chat, "Take your time.")
 	s.assertRefused(ana, &desk.AskStillThere{Chat: chat}, desk.NotAllowed)
 	s.advance(time.Hour)
 	s.do(mia, &desk.LeaveChat{Chat: chat})

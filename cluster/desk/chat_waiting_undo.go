@@ -85,7 +85,7 @@ func (s *state) resumeChatWait(chat *Chat, before settledWait) {
 // restoreWaitAfterClose keeps takeFromTicket from settling the unanswered messages of a chat that was
 // closed by mistake. Its ticket goes on waiting for the earlier question. The caller stores the chat.
 func (s *state) restoreWaitAfterClose(chat *Chat) {
-	if chat.FollowUp != InTicket {
+	if chat.FollowUp != WaitInTicket {
 		return
 	}
 

@@ -21,7 +21,7 @@ const ResultWrapUp = "wrap-up"
 
 // NeedsWrapUp reports whether a chat is on its owner's list of chats to wrap up.
 func (c *Chat) NeedsWrapUp() bool {
-	return c.State == Closed && (c.FollowUp == InWrapUp || c.ToTag)
+	return c.State == Closed && (c.FollowUp == WaitInWrapUp || c.ToTag)
 }
 
 // ChatsToWrapUp lists the ended chats that await an account's decision, by number.
@@ -53,7 +53,7 @@ func (s *state) ownerWorks(chat *Chat) bool {
 
 // awaitWrapUp puts a chat on its owner's wrap-up list until timeout. The caller must save the chat.
 func (s *state) awaitWrapUp(chat *Chat, timeout time.Duration) {
-	chat.FollowUp = InWrapUp
+	chat.FollowUp = WaitInWrapUp
 	s.startTimer(TimerWrapUp, chat.Number, timeout)
 }
 
@@ -90,7 +90,7 @@ func (s *state) hasWaitingTicket(chat *Chat) bool {
 
 // leaveWrapUp takes a chat off its owner's list. The caller stores the chat.
 func (s *state) leaveWrapUp(chat *Chat) {
-	if chat.FollowUp == InWrapUp {
+	if chat.FollowUp == WaitInWrapUp {
 		chat.FollowUp = ""
 		s.stopTimers(chat.Number, TimerWrapUp)
 	}
@@ -106,7 +106,7 @@ func (s *state) actorWrapsUp(chat *Chat) bool {
 func (s *state) wrapUpAsAnswered(chat *Chat, added []string) Result {
 	chat.ToTag = false
 	s.recordUndo(chat, undoWrapUp, added)
-	if chat.FollowUp == InWrapUp {
+	if chat.FollowUp == WaitInWrapUp {
 		s.settleWait(chat)
 	}
 
@@ -135,13 +135,13 @@ func (s *state) moveToMissed(chat *Chat) {
 	s.leaveWrapUp(chat)
 	chat.ToTag = false
 	chat.Owed = true
-	chat.FollowUp = InMissed
+	chat.FollowUp = WaitInMissedList
 	chat.Queued = chat.ClosedAt
 }
 
 // abandonWrapUp stops waiting for the owner's decision.
 func (s *state) abandonWrapUp(chat *Chat) Result {
-	if chat.FollowUp != InWrapUp {
+	if chat.FollowUp != WaitInWrapUp {
 		return Result{}
 	}
 	s.decideWithoutOwner(chat)
@@ -156,7 +156,7 @@ func (s *state) endWrapUps(account string) {
 
 // FollowUpChat records the owner's decision that a chat to wrap up still needs an answer. It reopens
 // the chat's ticket, whose number is then in the result. A chat without one moves to the missed list.
-// It also ends an open chat that is Deserted.
+// It also ends an open chat that is ClaimedWithoutPatron.
 type FollowUpChat struct {
 	Chat uint64
 	Tags []string
@@ -168,7 +168,7 @@ func (x *FollowUpChat) apply(s *state) (Result, error) {
 		return Result{}, err
 	}
 
-	early := chat.Deserted() && chat.Owner == s.staffActor()
+	early := chat.ClaimedWithoutPatron() && chat.Owner == s.staffActor()
 	if !early && !s.actorWrapsUp(chat) {
 		return Result{}, &Error{Code: NotAllowed, Field: FieldWrapUp, Chat: chat.Number}
 	}
@@ -188,8 +188,10 @@ func (x *FollowUpChat) apply(s *state) (Result, error) {
 	return result, nil
 }
 
-// Deserted reports whether a chat is still claimed although its patron is not connected.
-func (c *Chat) Deserted() bool { return c.State == Claimed && len(c.Attached) == 0 && !c.Practice() }
+// ClaimedWithoutPatron reports whether a chat is still claimed although its patron is not connected.
+func (c *Chat) ClaimedWithoutPatron() bool {
+	return c.State == Claimed && len(c.Attached) == 0 && !c.Practice()
+}
 
 // closeForFollowUp ends a claimed chat with an answer owed, which moves its question to a ticket or to
 // the missed list.

@@ -94,7 +94,7 @@ func (e *decisionSim) answeredByEmail() (mailed bool) {
 		for _, n := range e.late {
 			message, err := r.ChatMessage(e.chat, n)
 			if err != nil { // it was purged
-				mailed = mailed || len(must1(r.MailedTo(e.chat))[n]) > 0
+				mailed = mailed || len(must1(r.EmailedRecipients(e.chat))[n]) > 0
 				continue
 			}
 
@@ -108,7 +108,7 @@ func (e *decisionSim) answeredByEmail() (mailed bool) {
 // listed reports whether the question is on one of the lists that staff work from.
 func (e *decisionSim) listed() bool {
 	chat := e.chatNumber(e.chat)
-	overdue := func(x sighting) bool { return x.place == desk.InWrapUp && e.Now().Sub(chat.ClosedAt) > day }
+	overdue := func(x sighting) bool { return x.place == desk.WaitInWrapUp && e.Now().Sub(chat.ClosedAt) > day }
 	return isOpen(chat) || len(slices.DeleteFunc(e.sightings()[e.chat], overdue)) > 0
 }
 

@@ -14,7 +14,7 @@ import (
 func (s *testStore) greetedChat(email string) uint64 {
 	chat := s.openPatronChat(mia, email)
 	s.do(ana, &desk.ClaimChat{Chat: chat})
-	s.postLine(ana, chat, "Welcome to the library!")
+	s.postChatMessage(ana, chat, "Welcome to the library!")
 	return chat
 }
 
@@ -54,7 +54,7 @@ func TestWrapUpOutcomes(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := newShift(t)
 			s.greetedChat(miaAddress)
-			s.postLine(mia, chat, "diolch yn fawr")
+			s.postChatMessage(mia, chat, "diolch yn fawr")
 			s.do(mia, &desk.LeaveChat{Chat: chat})
 			s.advance(16 * time.Minute)
 			s.expectWrapUps(chat)
@@ -117,7 +117,7 @@ func TestPromisedWaitOutlastsReplies(t *testing.T) {
 	s := newShift(t)
 	chat := s.greetedChat("")
 	s.do(ana, &desk.PromiseWait{Chat: chat, Minutes: 20})
-	s.postLine(ana, chat, "Off to the stacks.")
+	s.postChatMessage(ana, chat, "Off to the stacks.")
 	s.advance(19 * time.Minute)
 	if got := s.chatNumber(chat); got.State != desk.Claimed || got.Promise.Until == 0 {
 		t.Fatalf("the chat is %s with promise %+v, want it claimed with a promise", got.State, got.Promise)

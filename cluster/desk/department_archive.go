@@ -67,7 +67,7 @@ func hasOpenWork(src ReadTx, id string) bool {
 	}
 
 	for _, chat := range scan[Chat](src, Range{Index: byToTag}) {
-		if chat.Department == id && chat.FollowUp == InWrapUp {
+		if chat.Department == id && chat.FollowUp == WaitInWrapUp {
 			return true
 		}
 	}

@@ -34,7 +34,7 @@ type CustomField struct {
 	// they are resolved through this list. SetCustomField maintains it.
 	Former []FormerChoice `since:"6"`
 
-	HoldsName NameChoice `since:"8"`
+	HoldsName PersonNameFlag `since:"8"`
 
 	// For questions to patrons only.
 	Multiline bool              `since:"7"` // free text keeps its line breaks
@@ -51,8 +51,8 @@ type FormerChoice struct {
 // Title returns the field's label, or its name if it has none.
 func (f CustomField) Title() string { return cmp.Or(f.Label, f.Name) }
 
-// ReadScale returns the preset for the READ (Reference Effort Assessment Data) scale.
-func ReadScale() CustomField {
+// ReadScalePreset returns the preset for the READ (Reference Effort Assessment Data) scale.
+func ReadScalePreset() CustomField {
 	return CustomField{Name: "read", Label: "READ scale", Choices: []string{"1", "2", "3", "4", "5", "6"}}
 }
 
@@ -116,9 +116,9 @@ func (d *Department) FieldValue(values []FieldValue, name string) string {
 	return ""
 }
 
-// ForeignValues returns the values of fields that d does not have, which a record has brought from
+// ValuesFromOtherDepartments returns the values of fields that d does not have, which a record has brought from
 // another department. d may be nil.
-func (d *Department) ForeignValues(values []FieldValue) []FieldValue {
+func (d *Department) ValuesFromOtherDepartments(values []FieldValue) []FieldValue {
 	return slices.DeleteFunc(slices.Clone(values), func(v FieldValue) bool { return v.Value == "" || d.CustomField(v.Name) != nil })
 }
 

@@ -9,18 +9,20 @@ import (
 	"strings"
 )
 
-// NameChoice records whether the author of a custom field says that it holds a person's name.
+// PersonNameFlag records whether the author of a custom field says that it holds a person's name.
 // Retention masks such a name throughout the conversation.
-type NameChoice string
+type PersonNameFlag string
 
 // The choices.
 const (
-	NameByLabel NameChoice = "" // only if the field is called "Last name" or similar
-	NameYes     NameChoice = "yes"
-	NameNo      NameChoice = "no"
+	PersonNameByLabel PersonNameFlag = "" // only if the field is called "Last name" or similar
+	PersonNameYes     PersonNameFlag = "yes"
+	PersonNameNo      PersonNameFlag = "no"
 )
 
-func (c NameChoice) valid() bool { return c == NameByLabel || c == NameYes || c == NameNo }
+func (c PersonNameFlag) valid() bool {
+	return c == PersonNameByLabel || c == PersonNameYes || c == PersonNameNo
+}
 
 // nameField matches the usual names and labels of fields that hold a person's name.
 var nameField = regexp.MustCompile(`(?i)^(?:your|patron|full|first|last|given|family|preferred|sur)?[ _-]?name$`)
@@ -29,7 +31,7 @@ var nameField = regexp.MustCompile(`(?i)^(?:your|patron|full|first|last|given|fa
 func (d *Department) namesIn(values []FieldValue) (names []string) {
 	for _, v := range values {
 		choice := cmp.Or(d.CustomField(v.Name), &CustomField{}).HoldsName
-		if choice == NameYes || (choice == NameByLabel && nameField.MatchString(v.Name)) {
+		if choice == PersonNameYes || (choice == PersonNameByLabel && nameField.MatchString(v.Name)) {
 			names = append(names, v.Value)
 		}
 	}
@@ -37,9 +39,9 @@ func (d *Department) namesIn(values []FieldValue) (names []string) {
 }
 
 // withNames returns the span with NameLines set for a new question.
-func (a AnswerSpan) withNames(d *Department, text string) AnswerSpan {
+func (a PreChatSpan) withNames(d *Department, text string) PreChatSpan {
 	for i, line := range a.lines(text) {
-		if parseLabelled(d, line).choice == NameYes {
+		if parseLabelled(d, line).choice == PersonNameYes {
 			a.NameLines |= 1 << i
 		}
 	}
@@ -48,7 +50,7 @@ func (a AnswerSpan) withNames(d *Department, text string) AnswerSpan {
 
 // parse returns the appended fields of text, named by their labels, and those values that are names.
 // d may be nil.
-func (a AnswerSpan) parse(src ReadTx, d *Department, text string) (fields []FieldValue, names []string) {
+func (a PreChatSpan) parse(src ReadTx, d *Department, text string) (fields []FieldValue, names []string) {
 	if a.Count == 0 {
 		return nil, nil
 	}
@@ -61,10 +63,10 @@ func (a AnswerSpan) parse(src ReadTx, d *Department, text string) (fields []Fiel
 		}
 
 		switch marked := a.NameLines&(1<<i) != 0; {
-		case line == "", answer.choice == NameNo:
+		case line == "", answer.choice == PersonNameNo:
 			isName = false
 		case answer.known:
-			isName = marked || answer.choice == NameYes || nameField.MatchString(answer.Name)
+			isName = marked || answer.choice == PersonNameYes || nameField.MatchString(answer.Name)
 		case marked, asksForNameElsewhere(src, line):
 			isName = true
 			for _, start := range valueStarts(line) { // the label may contain punctuation too
@@ -85,12 +87,12 @@ func (a AnswerSpan) parse(src ReadTx, d *Department, text string) (fields []Fiel
 // asksForNameElsewhere reports whether a line answers any department's question for a name. Level 8 left
 // some lines out of NameLines, and the conversation may have been transferred since.
 func asksForNameElsewhere(src ReadTx, line string) bool {
-	asks := func(d *Department) bool { return parseLabelled(d, line).choice == NameYes }
+	asks := func(d *Department) bool { return parseLabelled(d, line).choice == PersonNameYes }
 	return slices.ContainsFunc(scan[Department](src, Range{}), asks)
 }
 
 // names returns the answers in text that are names. d may be nil.
-func (a AnswerSpan) names(src ReadTx, d *Department, text string) []string {
+func (a PreChatSpan) names(src ReadTx, d *Department, text string) []string {
 	_, names := a.parse(src, d, text)
 	return names
 }

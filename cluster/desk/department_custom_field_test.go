@@ -18,7 +18,7 @@ func newFieldStore(t *testing.T) *testStore {
 	connect(t, s, "nils")
 
 	year := desk.CustomField{Name: "year", Choices: []string{"First", "Second"}}
-	s.do(byAdmin, &desk.SetCustomField{Department: "north", Field: desk.ReadScale()})
+	s.do(byAdmin, &desk.SetCustomField{Department: "north", Field: desk.ReadScalePreset()})
 	s.do(byAdmin, &desk.SetCustomField{Department: "north", Field: desk.CustomField{Name: "course"}})
 	s.do(byAdmin, &desk.SetCustomField{Department: "north", Field: year, PreChat: true})
 	return s

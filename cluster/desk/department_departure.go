@@ -96,8 +96,8 @@ func takesQuestions(src ReadTx, department string) bool {
 	return !inRemovedLibrary(src, department) && !isArchived(src, intakeDepartment(src, department))
 }
 
-// TakesQuestions reports whether forms accept questions for a department or its successor.
-func (r Reader) TakesQuestions(department string) bool {
+// AcceptsQuestions reports whether forms accept questions for a department or its successor.
+func (r Reader) AcceptsQuestions(department string) bool {
 	return takesQuestions(r.src, department)
 }
 
@@ -121,9 +121,9 @@ func dutyCalendar(src ReadTx, department string) *Calendar {
 	return load[Calendar](src, departmentKey(department))
 }
 
-// SkipsShifts returns a function that reports whether an account's shifts in a department are
+// ShiftSkipFunc returns a function that reports whether an account's shifts in a department are
 // skipped, because its chats would not ring for them.
-func (r Reader) SkipsShifts(department string) func(account string) bool {
+func (r Reader) ShiftSkipFunc(department string) func(account string) bool {
 	working := map[string]bool{"": true} // a shift without an account is for all members
 	if r.require(ReadDirectory) && !rotaPaused(r.src, department) {
 		for _, p := range membersOf(r.src, department) {
@@ -139,7 +139,7 @@ func (r Reader) withoutSkippedShifts(c Calendar) Calendar {
 		return c
 	}
 
-	skips := r.SkipsShifts(c.Department)
+	skips := r.ShiftSkipFunc(c.Department)
 	c.Shifts = slices.DeleteFunc(slices.Clone(c.Shifts), func(x ShiftInterval) bool { return skips(x.Staff) })
 	if len(c.Shifts) == 0 {
 		c.Shifts = []ShiftInterval{{}} // without any shift, all members would be on duty

@@ -38,7 +38,7 @@ func (r Reader) StaffDeparture(next *Staff) (x DepartureImpact) {
 	}
 
 	for _, d := range activeDepartments(r.src) {
-		if leavesQueue(d.ID) && r.TakesQuestions(d.ID) && slices.Equal(queueStaff(r.src, d), []string{p.Account}) {
+		if leavesQueue(d.ID) && r.AcceptsQuestions(d.ID) && slices.Equal(queueStaff(r.src, d), []string{p.Account}) {
 			x.Unstaffed = append(x.Unstaffed, d.Name)
 		}
 

@@ -20,8 +20,8 @@ type FormerTag struct {
 	Listed bool // Was was on the department's list, to which SeparateTag returns it
 }
 
-// OnlyRespells reports whether the rename changed nothing but letter case.
-func (f FormerTag) OnlyRespells() bool { return strings.EqualFold(f.Was, f.Now) }
+// OnlyChangesCase reports whether the rename changed nothing but letter case.
+func (f FormerTag) OnlyChangesCase() bool { return strings.EqualFold(f.Was, f.Now) }
 
 func indexFold(names []string, name string) int {
 	return slices.IndexFunc(names, func(other string) bool { return strings.EqualFold(other, name) })
@@ -49,7 +49,7 @@ func (d *Department) CurrentTag(tag string) string {
 		}
 
 		tag = d.FormerTags[i].Now
-		if d.FormerTags[i].OnlyRespells() {
+		if d.FormerTags[i].OnlyChangesCase() {
 			return tag
 		}
 	}

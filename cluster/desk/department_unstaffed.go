@@ -52,7 +52,7 @@ func (r Reader) UnstaffedQueues() (out []UnstaffedQueue) {
 			continue
 		}
 
-		abandoned := !d.Archived && r.TakesQuestions(d.ID) && slices.ContainsFunc(d.AnsweringDepartments(), hadStaff)
+		abandoned := !d.Archived && r.AcceptsQuestions(d.ID) && slices.ContainsFunc(d.AnsweringDepartments(), hadStaff)
 		if waiting := countUnowned(r.src, d.ID); waiting > 0 || abandoned {
 			out = append(out, UnstaffedQueue{Department: d.ID, Name: d.Name, Waiting: waiting})
 		}

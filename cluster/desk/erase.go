@@ -111,7 +111,7 @@ type Erase struct {
 	Person Person
 
 	// Kept has the chats and tickets to review afterwards, and perhaps keptAuditLog; see
-	// Reader.KeptNumbers. It is a string of words, so that Erase is comparable.
+	// Reader.ErasureKeptNumbers. It is a string of words, so that Erase is comparable.
 	Kept string `since:"9"`
 }
 

@@ -93,7 +93,7 @@ func (r *eraser) emptyChat(chat *Chat) {
 	r.work.Begun = true
 	r.erasure.Tally.Chats++
 
-	for _, m := range lettersOf(r.tx, chat.Number) {
+	for _, m := range systemMailsOf(r.tx, chat.Number) {
 		r.eraseMail(m)
 	}
 
@@ -116,7 +116,7 @@ func (r *eraser) emptyChat(chat *Chat) {
 // endErased ends a chat that is still open or on the list of missed chats.
 func (r *eraser) endErased(chat *Chat) {
 	// Otherwise moveWait would record in the ticket that staff had dismissed the chat.
-	if chat.State == Closed || chat.FollowUp == InTicket {
+	if chat.State == Closed || chat.FollowUp == WaitInTicket {
 		chat.FollowUp = ""
 	}
 	switch owner := chat.Owner; chat.State {

@@ -72,7 +72,7 @@ var withoutEmphasis = strings.NewReplacer("*", "", "_", "")
 
 // inOldFAQ reports whether any text or URL of an FAQ mentions the person.
 func (p Person) inOldFAQ(faq FAQ, level uint64) bool {
-	if len(p.Words()) == 0 {
+	if len(p.SearchTerms()) == 0 {
 		return false
 	}
 

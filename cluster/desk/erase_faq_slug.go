@@ -19,7 +19,7 @@ func (p Person) slugged() Person {
 }
 
 func (p Person) inSlug(slug string) bool {
-	return slices.ContainsFunc(p.Words(), func(term string) bool {
+	return slices.ContainsFunc(p.SearchTerms(), func(term string) bool {
 		return len(mask.Slug(term)) >= minSearchTermLen && mask.SlugHas(slug, term)
 	})
 }

@@ -22,8 +22,8 @@ type ErasureKept struct {
 // keptAuditLog, at the start of Erase.Kept, sets ErasureKept.AuditLog.
 const keptAuditLog = "audit"
 
-// KeptNumbers returns the value for Erase.Kept. It plans the erasure, which is too slow for Apply.
-func (r Reader) KeptNumbers(x *Erase) (string, error) {
+// ErasureKeptNumbers returns the value for Erase.Kept. It plans the erasure, which is too slow for Apply.
+func (r Reader) ErasureKeptNumbers(x *Erase) (string, error) {
 	if err := r.authorize(EraseRecords, AccessObject{}); err != nil {
 		return "", err
 	}

@@ -73,7 +73,7 @@ func TestErasureRecordsThatAuditLogNamesPerson(t *testing.T) {
 				if got := must1(r.PlanErasure(&x)).Review.Audit; (len(got) == 1) != tc.found {
 					t.Errorf("got %d entries in the preview, want one: %t", len(got), tc.found)
 				}
-				x.Kept = must1(r.KeptNumbers(&x))
+				x.Kept = must1(r.ErasureKeptNumbers(&x))
 			})
 			s.do(byAdmin, &x)
 			s.do(node, &desk.ContinueErasure{})

@@ -104,7 +104,7 @@ func searches(level uint64) []tableSearch {
 func (r *eraser) searchPage() bool {
 	all := searches(r.meta.Level)
 	for r.work.Table < uint64(len(all)) {
-		if next := all[r.work.Table]; next.always || len(next.person(r.work.Person).Words()) > 0 {
+		if next := all[r.work.Table]; next.always || len(next.person(r.work.Person).SearchTerms()) > 0 {
 			break
 		}
 		r.work.Table++

@@ -133,7 +133,7 @@ func contactsOf(src ReadTx, tickets []uint64) (contacts []Person) {
 			if isFullName(name) {
 				contact.Name = name
 			}
-			if len(contact.Words()) > 0 && !slices.Contains(contacts, contact) {
+			if len(contact.SearchTerms()) > 0 && !slices.Contains(contacts, contact) {
 				contacts = append(contacts, contact)
 			}
 		}

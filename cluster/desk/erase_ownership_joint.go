@@ -14,9 +14,9 @@ type jointEntry struct {
 	tickets []*Ticket // the thread at that time, by number
 }
 
-// JointEntry describes a note or forward that was written while the tickets of several patrons were
+// MergedPatronsEntry describes a note or forward that was written while the tickets of several patrons were
 // merged. Only a person can tell whom it is about, so export and erasure list it for review.
-type JointEntry struct {
+type MergedPatronsEntry struct {
 	Entry   EntryRef
 	Forward uint64 // the forward that the entry started; 0 = it is a note
 	By      string // account
@@ -24,8 +24,8 @@ type JointEntry struct {
 	MovesTo uint64 // in an ErasurePlan, the ticket that takes it over; 0 = it stays where it is
 }
 
-func (j jointEntry) describe() JointEntry {
-	return JointEntry{Entry: EntryRef{j.Ticket, j.N}, Forward: j.forward(), By: j.By, At: j.At}
+func (j jointEntry) describe() MergedPatronsEntry {
+	return MergedPatronsEntry{Entry: EntryRef{j.Ticket, j.N}, Forward: j.forward(), By: j.By, At: j.At}
 }
 
 // forward returns the number of the forward that j started, or 0 for a note.
@@ -103,7 +103,7 @@ func (m mergeTargets) threadOf(e *TicketEntry, tickets []*Ticket) []*Ticket {
 }
 
 // describeJoint describes entries in the order in which they were written, each once.
-func describeJoint(entries []jointEntry, describe func(jointEntry) JointEntry) (out []JointEntry) {
+func describeJoint(entries []jointEntry, describe func(jointEntry) MergedPatronsEntry) (out []MergedPatronsEntry) {
 	slices.SortFunc(entries, func(a, b jointEntry) int { return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.Seq, b.Seq)) })
 	for _, j := range entries {
 		out = append(out, describe(j))

@@ -17,7 +17,7 @@ type Person struct {
 	Card  string // library card number
 	Phone string `since:"7"` // as ParsePhone returns it
 
-	// Except has other people's names that contain Name, one per line. They are kept; see Reader.LongerNames.
+	// Except has other people's names that contain Name, one per line. They are kept; see Reader.NamesContaining.
 	Except string `since:"9"`
 }
 
@@ -50,8 +50,8 @@ func searchTermLen(term string, isCard bool) (n int) {
 	return n
 }
 
-// Words returns the non-empty search terms.
-func (p Person) Words() []string {
+// SearchTerms returns the non-empty search terms.
+func (p Person) SearchTerms() []string {
 	return withoutString([]string{p.Email, p.Card, p.Name, PhoneDigits(p.Phone)}, "")
 }
 
@@ -101,7 +101,7 @@ func (p Person) redactFrom(text *string, level uint64) (found bool) {
 // redactFromEnd redacts a partial search term at the end of a text truncated by firstWords, and
 // reports whether there was one.
 func (p Person) redactFromEnd(text *string) (found bool) {
-	*text, found = mask.RedactTruncated(*text, p.Words()...)
+	*text, found = mask.RedactTruncated(*text, p.SearchTerms()...)
 	return found
 }
 

@@ -137,7 +137,7 @@ func (r Reader) InheritedTickets(email string, tickets []uint64) (out []Inherite
 
 // JointEntries lists the notes and forwards that may be about either the person with an email address
 // or another patron, oldest first. tickets is the result of NumbersByEmail. It requires EraseRecords.
-func (r Reader) JointEntries(email string, tickets []uint64) ([]JointEntry, error) {
+func (r Reader) JointEntries(email string, tickets []uint64) ([]MergedPatronsEntry, error) {
 	if err := r.authorize(EraseRecords, AccessObject{}); err != nil {
 		return nil, err
 	}

@@ -44,12 +44,12 @@ type ErasurePlan struct {
 // ErasureReview lists what the erasure of a person keeps, although it may concern them.
 type ErasureReview struct {
 	Files       []EntryFile // attached by others to messages that mention or may quote the person
-	NearMatches []NearMatch
-	Tickets     []uint64     // created from the person's chats, but with another email address
-	Chats       []uint64     // the origins of the person's tickets, from before a change of requester
-	FAQs        []string     // slugs of the FAQs whose question or answer mentions them
-	Joint       []JointEntry // also set for an erasure by number
-	Derived     []uint64     // for an erasure by number, tickets that began as a split or a late reply
+	NearMatches []ErasureNearMatch
+	Tickets     []uint64             // created from the person's chats, but with another email address
+	Chats       []uint64             // the origins of the person's tickets, from before a change of requester
+	FAQs        []string             // slugs of the FAQs whose question or answer mentions them
+	Joint       []MergedPatronsEntry // also set for an erasure by number
+	Derived     []uint64             // for an erasure by number, tickets that began as a split or a late reply
 
 	SharedReplies []string // names of the shared saved replies that mention them
 	ReplyOwners   []string // accounts with a personal saved reply that does
@@ -58,9 +58,9 @@ type ErasureReview struct {
 	Audit []*AuditEntry // may name them; also set for an erasure by number
 }
 
-// NearMatch is a chat or ticket whose patron's name differs from the person's only in accents, or
+// ErasureNearMatch is a chat or ticket whose patron's name differs from the person's only in accents, or
 // which has a doubtful match of their name or card number.
-type NearMatch struct {
+type ErasureNearMatch struct {
 	Kind   ErasureKind
 	Number uint64
 	Name   string
@@ -169,7 +169,7 @@ func (c *erasureCounter) addChat(chat *Chat) {
 	}
 
 	c.tally.Chats++
-	for _, m := range lettersOf(c.src, chat.Number) {
+	for _, m := range systemMailsOf(c.src, chat.Number) {
 		c.tally.countMail(m)
 	}
 
@@ -279,7 +279,7 @@ func (c *erasureCounter) reviewDerived() {
 // reviewJointEntries lists the joint entries that outlast the erasure.
 func (c *erasureCounter) reviewJointEntries() {
 	kept := slices.DeleteFunc(c.joint, func(j jointEntry) bool { return c.seen[j.Ticket] && c.movesTo(j) == 0 })
-	c.review.Joint = describeJoint(kept, func(j jointEntry) JointEntry {
+	c.review.Joint = describeJoint(kept, func(j jointEntry) MergedPatronsEntry {
 		entry := j.describe()
 		entry.MovesTo = c.movesTo(j)
 		return entry
@@ -289,13 +289,13 @@ func (c *erasureCounter) reviewJointEntries() {
 // addPerson counts the person's own chats and tickets, then mentions in other records.
 func (c *erasureCounter) addPerson() {
 	matcher := c.person.matcher(Level)
-	var near []NearMatch
+	var near []ErasureNearMatch
 
 	for chat := range each[Chat](c.src, Range{}) {
 		if c.person.owns(chat.Name, chat.Email) {
 			c.add(chat.Number)
 		} else if matcher.NearlyNamed(chat.Name) {
-			near = append(near, NearMatch{EraseChat, chat.Number, chat.Name})
+			near = append(near, ErasureNearMatch{EraseChat, chat.Number, chat.Name})
 		}
 	}
 
@@ -303,11 +303,11 @@ func (c *erasureCounter) addPerson() {
 		if c.person.selectsTicket(t) {
 			c.add(t.Number)
 		} else if matcher.NearlyNamed(t.Name) {
-			near = append(near, NearMatch{EraseTicket, t.Number, t.Name})
+			near = append(near, ErasureNearMatch{EraseTicket, t.Number, t.Name})
 		}
 	}
 
-	c.review.NearMatches = slices.DeleteFunc(near, func(m NearMatch) bool { return c.seen[m.Number] })
+	c.review.NearMatches = slices.DeleteFunc(near, func(m ErasureNearMatch) bool { return c.seen[m.Number] })
 	c.addMentions()
 }
 

@@ -49,7 +49,7 @@ func (c *erasureCounter) reviewRecord(number uint64, x record) (similar bool) {
 
 		for _, name := range matcher.Similar(*text) {
 			similar = true
-			if match := (NearMatch{kind, number, name}); number != 0 && !slices.Contains(c.review.NearMatches, match) {
+			if match := (ErasureNearMatch{kind, number, name}); number != 0 && !slices.Contains(c.review.NearMatches, match) {
 				c.review.NearMatches = append(c.review.NearMatches, match)
 			}
 		}
@@ -119,9 +119,9 @@ func (c *erasureCounter) reviewLibraryTexts(level uint64) {
 	}
 }
 
-// LongerNames returns the value for Person.Except: the names of staff, other patrons and other senders
+// NamesContaining returns the value for Person.Except: the names of staff, other patrons and other senders
 // that contain the person's. It reads all chats and tickets, which is too slow for Apply.
-func (r Reader) LongerNames(p Person) (string, error) {
+func (r Reader) NamesContaining(p Person) (string, error) {
 	level := FeatureLevel(r.src)
 	if err := r.authorize(EraseRecords, AccessObject{}); err != nil || p.Name == "" {
 		return "", err
@@ -180,7 +180,7 @@ func (c *erasureCounter) soleOriginals() (out []IrreplaceableOriginal) {
 				continue
 			}
 
-			isJoint := func(j JointEntry) bool { return j.Entry == EntryRef{e.Ticket, e.N} }
+			isJoint := func(j MergedPatronsEntry) bool { return j.Entry == EntryRef{e.Ticket, e.N} }
 			if !c.seen[number] || slices.ContainsFunc(c.review.Joint, isJoint) || slices.Contains(c.rescued, EntryRef{e.Ticket, e.N}) {
 				out = append(out, IrreplaceableOriginal{e.Ticket, e.N, e.At})
 			}

@@ -31,7 +31,7 @@ func (p Person) sparesTicketChat(src ReadTx, t *Ticket) bool {
 // needs a ticket of its own.
 func (r *eraser) detachChat(t *Ticket) {
 	removeAll[entryMessages](r.state, Range{Prefix: string(chatKey(t.Chat).num(t.Number))})
-	if chat := get[Chat](r.state, chatKey(t.Chat)); chat.FollowUp == InTicket { // its wait ends with the ticket
+	if chat := get[Chat](r.state, chatKey(t.Chat)); chat.FollowUp == WaitInTicket { // its wait ends with the ticket
 		r.endErased(chat)
 		r.settleWait(chat)
 	}

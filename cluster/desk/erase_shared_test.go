@@ -208,7 +208,7 @@ func TestErasureCoversPhrasingsAndDrafts(t *testing.T) {
 func TestErasureKeepsAnothersTicketFromTheChat(t *testing.T) {
 	s := newShift(t)
 	chat := s.claimNewChat(miaAddress)
-	s.postLine(ana, chat, "About your fine")
+	s.postChatMessage(ana, chat, "About your fine")
 	ticket := s.do(ana, &desk.OpenTicket{Chat: chat}).Ticket
 	s.do(ana, &desk.SetTicketRequester{Ticket: ticket, Email: tutorAddress})
 	s.receiveWithFile(ticket, tutorAddress, "", "grades")

@@ -56,9 +56,9 @@ func (e *Error) Is(target error) bool {
 	return ok && t.Code == e.Code && (t.Field == "" || t.Field == e.Field)
 }
 
-// Undecided reports whether an error leaves open whether a command was committed. Any other error
+// IsOutcomeUnknown reports whether an error leaves open whether a command was committed. Any other error
 // is the desk's final refusal.
-func Undecided(err error) bool {
+func IsOutcomeUnknown(err error) bool {
 	var refused *Error
 	return err != nil && (!errors.As(err, &refused) || refused.Code == NoQuorum || refused.Code == Stopping)
 }

@@ -15,7 +15,7 @@ func TestUndecided(t *testing.T) {
 		nil: false, &desk.Error{Code: desk.Conflict}: false, fmt.Errorf("post: %w", &desk.Error{Code: desk.NotAllowed}): false,
 		context.Canceled: true, &desk.Error{Code: desk.Stopping}: true, fmt.Errorf("post: %w", &desk.Error{Code: desk.NoQuorum}): true,
 	} {
-		if desk.Undecided(err) != want {
+		if desk.IsOutcomeUnknown(err) != want {
 			t.Errorf("%v: want %t", err, want)
 		}
 	}

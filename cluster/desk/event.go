@@ -209,8 +209,8 @@ func TopicDepartment(department string) Topic {
 	return Topic{Kind: DepartmentTopic, ID: department}
 }
 
-// Pick returns up to limit of the events that match the topic, in order.
-func (t Topic) Pick(events []Event, limit int) []Event {
+// Filter returns up to limit of the events that match the topic, in order.
+func (t Topic) Filter(events []Event, limit int) []Event {
 	if t.Kind == AllTopic {
 		return slices.Clone(events[:min(limit, len(events))])
 	}

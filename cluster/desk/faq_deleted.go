@@ -118,13 +118,13 @@ func (r Reader) DeletedFAQs() []*DeletedFAQ {
 	}
 
 	all := scan[DeletedFAQ](r.src, Range{Desc: true})
-	return slices.DeleteFunc(all, func(d *DeletedFAQ) bool { return !r.WritesFAQs(d.FAQ.Library) })
+	return slices.DeleteFunc(all, func(d *DeletedFAQ) bool { return !r.CanWriteFAQs(d.FAQ.Library) })
 }
 
 // DeletedFAQ returns one of DeletedFAQs.
 func (r Reader) DeletedFAQ(id uint64) (*DeletedFAQ, error) {
 	d := load[DeletedFAQ](r.src, deletedFAQKey(id))
-	if d == nil || !r.WritesFAQs(d.FAQ.Library) {
+	if d == nil || !r.CanWriteFAQs(d.FAQ.Library) {
 		return nil, refuseField(NotFound, FieldFAQ)
 	}
 	return d, nil

@@ -160,7 +160,7 @@ func (r Reader) FAQVersions(slug string) []*FAQVersion {
 	}
 
 	all := scan[FAQVersion](r.src, faqHistory{slug: slug}.versions())
-	return slices.DeleteFunc(all, func(v *FAQVersion) bool { return !r.WritesFAQs(v.Library) })
+	return slices.DeleteFunc(all, func(v *FAQVersion) bool { return !r.CanWriteFAQs(v.Library) })
 }
 
 // versionUsesPicture reports whether an image is in an old version that the actor may read.
@@ -170,7 +170,7 @@ func (r Reader) versionUsesPicture(id string) bool {
 	}
 
 	for v := range each[FAQVersion](r.src, Range{}) {
-		if slices.Contains(Pictures(v.Answer), id) && r.writesFAQ(v.Slug) && r.WritesFAQs(v.Library) {
+		if slices.Contains(PictureIDs(v.Answer), id) && r.writesFAQ(v.Slug) && r.CanWriteFAQs(v.Library) {
 			return true
 		}
 	}

@@ -169,7 +169,7 @@ func (f *FAQ) keepOrigin(old *FAQ) {
 		f.Copied = old.Copied
 	}
 
-	used := Pictures(f.Answer)
+	used := PictureIDs(f.Answer)
 	f.Copied = slices.DeleteFunc(slices.Clone(f.Copied), func(c CopiedPicture) bool { return !slices.Contains(used, c.File) })
 }
 

@@ -42,15 +42,15 @@ func (s *state) authorizeFAQs(libraries ...string) error {
 	return nil
 }
 
-// WritesFAQs reports whether the actor may write the FAQs of a library, or the shared ones for "".
-func (r Reader) WritesFAQs(library string) bool {
+// CanWriteFAQs reports whether the actor may write the FAQs of a library, or the shared ones for "".
+func (r Reader) CanWriteFAQs(library string) bool {
 	return Can(*r.who, WriteFAQ, faqObject(r.src, library))
 }
 
 // writesFAQ reports whether the actor may write one FAQ.
 func (r Reader) writesFAQ(slug string) bool {
 	faq := load[FAQ](r.src, faqKey(slug))
-	return faq != nil && r.WritesFAQs(faq.Library)
+	return faq != nil && r.CanWriteFAQs(faq.Library)
 }
 
 // FAQLibraries lists the libraries whose FAQs apply to a chat or ticket, in addition to the shared

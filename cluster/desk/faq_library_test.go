@@ -39,7 +39,7 @@ func TestLeadsWriteTheirLibrarysFAQs(t *testing.T) {
 	s.assertRefused(desk.Actor{Kind: desk.AdminKind}, renewal("another", "west"), desk.NotFound)
 	s.view(staffOf("sue"), func(r desk.Reader) {
 		for library, want := range map[string]bool{"": false, "north": false, "south": true} {
-			if got := r.WritesFAQs(library); got != want {
+			if got := r.CanWriteFAQs(library); got != want {
 				t.Errorf("Sue writes the FAQs of %q: %v, want %v", library, got, want)
 			}
 		}

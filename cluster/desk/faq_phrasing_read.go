@@ -84,8 +84,8 @@ func (r Reader) LastPhrasing() (last *Phrasing, err error) {
 	return last, nil
 }
 
-// DismissedFor reports whether staff have dismissed a search as a phrasing of an FAQ.
-func (r Reader) DismissedFor(slug, query string) bool {
+// IsPhrasingDismissed reports whether staff have dismissed a search as a phrasing of an FAQ.
+func (r Reader) IsPhrasingDismissed(slug, query string) bool {
 	w := load[Phrasing](r.src, PhrasingSource{Slug: slug, Query: query}.key())
 	return w != nil && w.State == PhrasingDismissed
 }

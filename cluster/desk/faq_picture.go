@@ -11,8 +11,8 @@ import (
 // a File.ID.
 const PictureScheme = "picture:"
 
-// Pictures returns the file IDs of the images in an answer.
-func Pictures(answer string) (ids []string) {
+// PictureIDs returns the file IDs of the images in an answer.
+func PictureIDs(answer string) (ids []string) {
 	for _, part := range strings.Split(answer, "("+PictureScheme)[1:] {
 		id := part[:len(part)-len(strings.TrimLeft(part, letters+digitsOnly+"-_"))]
 		if validFileID(id) && !slices.Contains(ids, id) {
@@ -27,7 +27,7 @@ func Pictures(answer string) (ids []string) {
 func (s *state) updatePictureExpiry(before, after string) {
 	s.updatePictureAccess(before, after)
 
-	current := Pictures(after)
+	current := PictureIDs(after)
 	for _, id := range current {
 		if f := get[File](s, fileKey(id)); f != nil && !f.Gone() && f.Chat == 0 && f.Expires != 0 {
 			f.Expires = 0
@@ -35,7 +35,7 @@ func (s *state) updatePictureExpiry(before, after string) {
 		}
 	}
 
-	for _, id := range Pictures(before) {
+	for _, id := range PictureIDs(before) {
 		f := get[File](s, fileKey(id))
 		if slices.Contains(current, id) || f == nil || f.Gone() || f.Chat != 0 || f.Expires != 0 || s.pictureInUse(id) {
 			continue
@@ -53,7 +53,7 @@ func (s *state) pictureInUse(id string) bool {
 // removeOrphanedPictures deletes the images of old answers that were deleted for good, unless other
 // text still uses them. Call it after removing the records that held the answers.
 func (s *state) removeOrphanedPictures(answers []string) {
-	ids := Pictures(strings.Join(answers, "\n"))
+	ids := PictureIDs(strings.Join(answers, "\n"))
 	if len(ids) == 0 {
 		return
 	}
@@ -77,16 +77,16 @@ func (s *state) removeOrphanedPictures(answers []string) {
 // library profiles.
 func (s *state) picturesOutsideFAQs() (ids []string) {
 	for _, v := range find[FAQVersion](s, Range{}) {
-		ids = append(ids, Pictures(v.Answer)...)
+		ids = append(ids, PictureIDs(v.Answer)...)
 	}
 	for _, d := range find[DeletedFAQ](s, Range{}) {
-		ids = append(ids, Pictures(d.FAQ.Answer)...)
+		ids = append(ids, PictureIDs(d.FAQ.Answer)...)
 	}
 	for _, p := range find[FAQProposal](s, Range{}) {
-		ids = append(ids, Pictures(p.Answer)...)
+		ids = append(ids, PictureIDs(p.Answer)...)
 	}
 	for _, l := range find[Library](s, Range{}) {
-		ids = append(ids, Pictures(l.Profile)...)
+		ids = append(ids, PictureIDs(l.Profile)...)
 	}
 	return ids
 }
@@ -109,5 +109,5 @@ func (r Reader) IsUnpublishedUpload(f *File) bool {
 
 // usesPicture reports whether the answer shows an image. It parses only the answers that mention the ID.
 func (f *FAQ) usesPicture(id string) bool {
-	return strings.Contains(f.Answer, id) && slices.Contains(Pictures(f.Answer), id)
+	return strings.Contains(f.Answer, id) && slices.Contains(PictureIDs(f.Answer), id)
 }

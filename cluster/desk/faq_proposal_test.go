@@ -21,14 +21,14 @@ func TestRedactionCoversFAQProposals(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := newShift(t)
 			chat := s.claimNewChat(miaAddress)
-			s.postLine(ana, chat, "Your password otter has expired.")
+			s.postChatMessage(ana, chat, "Your password otter has expired.")
 			sources := []uint64{chat, s.do(ana, &desk.OpenTicket{Chat: chat}).Ticket}
 			for _, n := range sources {
 				s.do(ana, &desk.ProposeFAQ{Number: n, Question: "Is otter valid?", Answer: "No, otter expired."})
 			}
 
 			s.advance(time.Second)
-			s.postLine(ana, chat, "Goodbye.")
+			s.postChatMessage(ana, chat, "Goodbye.")
 			tc.redact.Chat = chat
 			s.do(ana, &tc.redact)
 

@@ -19,7 +19,7 @@ func (r Reader) canReadFAQ(faq *FAQ) bool {
 	case faq.Library == "", r.who.Kind != StaffKind:
 		return true
 	}
-	return faq.For(r.FAQLibraries(0)) || r.WritesFAQs(faq.Library)
+	return faq.For(r.FAQLibraries(0)) || r.CanWriteFAQs(faq.Library)
 }
 
 // FAQLibrary returns the library whose FAQ has a slug, even if that is a draft that the actor may

@@ -38,7 +38,7 @@ func (r Reader) FAQScans() (out []FAQScan) {
 
 // writableFAQLibraries lists the libraries whose FAQs the actor may edit, with "" for the shared FAQs.
 func (r Reader) writableFAQLibraries() []string {
-	return slices.DeleteFunc(append(r.FAQLibraries(0), ""), func(library string) bool { return !r.WritesFAQs(library) })
+	return slices.DeleteFunc(append(r.FAQLibraries(0), ""), func(library string) bool { return !r.CanWriteFAQs(library) })
 }
 
 // RunningFAQScans lists the unfinished scans. Nodes only.

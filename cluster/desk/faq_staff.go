@@ -66,7 +66,7 @@ func (r Reader) StaffFAQs() []*FAQ {
 // updatePictureAccess sets File.StaffOnly on the images in two versions of an answer. The flag is set
 // when a staff-only FAQ uses the image, and is cleared only while a published one does.
 func (s *state) updatePictureAccess(before, after string) {
-	ids := Pictures(before + "\n" + after)
+	ids := PictureIDs(before + "\n" + after)
 	if len(ids) == 0 {
 		return
 	}

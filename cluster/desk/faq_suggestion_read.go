@@ -35,7 +35,7 @@ func (r Reader) Suggestions(faqs []*FAQ) (out []Suggestion) {
 
 	for _, m := range r.FAQMisses(0) {
 		x := Suggestion{PhrasingSource: PhrasingSource{Query: m.Query}, Text: CleanPhrasing(m.Query), Count: m.Count, At: m.Last}
-		if i := slices.IndexFunc(m.Libraries, r.WritesFAQs); i >= 0 {
+		if i := slices.IndexFunc(m.Libraries, r.CanWriteFAQs); i >= 0 {
 			x.Library = m.Libraries[i]
 		}
 		out = append(out, x)
@@ -46,7 +46,7 @@ func (r Reader) Suggestions(faqs []*FAQ) (out []Suggestion) {
 		if !overlap(w.Libraries, writable) {
 			continue
 		}
-		if x := r.suggestionFor(r.questionOf(w)); x.Text != "" && r.WritesFAQs(x.Library) {
+		if x := r.suggestionFor(r.questionOf(w)); x.Text != "" && r.CanWriteFAQs(x.Library) {
 			out = append(out, x)
 		}
 	}

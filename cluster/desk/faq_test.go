@@ -211,7 +211,7 @@ func TestSearchesBecomePhrasings(t *testing.T) {
 	assertStrings(t, "in vain, none of one FAQ's", s.misses(), "keep it longer 4")
 	s.view(lena, func(r desk.Reader) {
 		for slug, want := range map[string]bool{"renew": true, "borrow": false} {
-			if got := r.DismissedFor(slug, "keep it longer"); got != want {
+			if got := r.IsPhrasingDismissed(slug, "keep it longer"); got != want {
 				t.Errorf("dismissed for %s: %v", slug, got)
 			}
 		}

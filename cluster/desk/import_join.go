@@ -189,8 +189,8 @@ func hasValue(values []FieldValue, name string) bool {
 	return slices.ContainsFunc(values, func(v FieldValue) bool { return v.Name == name })
 }
 
-// FindsConversation reports whether importing q into a department would join it to a chat or ticket.
-func (r Reader) FindsConversation(department string, q *RecordedQuestion) bool {
+// MatchesConversation reports whether importing q into a department would join it to a chat or ticket.
+func (r Reader) MatchesConversation(department string, q *RecordedQuestion) bool {
 	return len(joinableOrigins(r.src, *r.who, q.Refs, q.At, department)) > 0
 }
 

@@ -30,10 +30,10 @@ func (r Reader) FirstImportedAs(kind ImportKind, c *Conversation, id []SourceRef
 	return slices.Min(numbers)
 }
 
-// ImportedStarts returns the start times, within a window around c's, of the chats and tickets of c's
+// ImportedStartTimes returns the start times, within a window around c's, of the chats and tickets of c's
 // library that may have an ID, in ascending order. If very many have it, it returns the first ones and
 // those of c's minute. It requires the permission to import into c's department.
-func (r Reader) ImportedStarts(c *Conversation, id []SourceRef, window time.Duration) (starts []Time) {
+func (r Reader) ImportedStartTimes(c *Conversation, id []SourceRef, window time.Duration) (starts []Time) {
 	if len(id) == 0 || !mayJoinIn(r.src, *r.who, c.Department) {
 		return nil
 	}

@@ -86,8 +86,8 @@ func (s *state) linkLost() bool {
 	return x != nil && x.Library && x.Node != l.Node
 }
 
-// ComponentLinkBrokeAgain reports whether a ComponentLinkRestored event has been superseded by a later one.
-func (r Reader) ComponentLinkBrokeAgain(e Event) bool {
+// IsLinkRestoreSuperseded reports whether a ComponentLinkRestored event has been superseded by a later one.
+func (r Reader) IsLinkRestoreSuperseded(e Event) bool {
 	l := load[libraryLink](r.src, (&libraryLink{}).key())
 	return l != nil && l.Restored > e.At
 }

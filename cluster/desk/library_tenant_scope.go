@@ -218,9 +218,9 @@ func IsOnlyRungAsFallback(who AccessSubject, o AccessObject) bool {
 	return who.Kind == StaffKind && o.Home != nil && !overlap(o.Home, who.Departments) && !Can(who, ReadChat, o)
 }
 
-// Unnamed returns a copy of the chat without the details entered by its patron or staff. See
+// WithoutPatronDetails returns a copy of the chat without the details entered by its patron or staff. See
 // IsOnlyRungAsFallback.
-func (c *Chat) Unnamed() *Chat {
+func (c *Chat) WithoutPatronDetails() *Chat {
 	x := *c
 	x.Name = ""
 	x.Email = ""

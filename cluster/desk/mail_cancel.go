@@ -81,7 +81,7 @@ func (s *state) cancelSystemMailTo(chat uint64, address string) {
 		return
 	}
 
-	for _, m := range lettersOf(s.tx, chat) {
+	for _, m := range systemMailsOf(s.tx, chat) {
 		if m.isUnsent() && containsAddress(m.To, address) {
 			s.removeMail(m)
 		}

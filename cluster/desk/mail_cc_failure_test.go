@@ -54,7 +54,7 @@ func TestFailedCcKeepsPatronAnswered(t *testing.T) {
 				reply, err := r.Entry(n, entry)
 				must(t, err)
 
-				if got := len(r.Waits(ticket)) > 0; got != tc.waits {
+				if got := len(r.ReplyWaits(ticket)) > 0; got != tc.waits {
 					t.Errorf("patron waits: got %v, want %v", got, tc.waits)
 				}
 				if !tc.waits && (ticket.State != desk.TicketPending || reply.Mail != desk.OutSent) {

@@ -43,9 +43,9 @@ func (s *state) repliesAside(x *IngestMail, t *Ticket) bool {
 	})
 }
 
-// JoinsUnticked reports whether the sender of a held email, once admitted, receives replies only
+// JoinsAsOptionalRecipient reports whether the sender of a held email, once admitted, receives replies only
 // when staff select them.
-func (e *TicketEntry) JoinsUnticked() bool { return e.Aside || isGroup(e.Email, e.Others) }
+func (e *TicketEntry) JoinsAsOptionalRecipient() bool { return e.Aside || isGroup(e.Email, e.Others) }
 
 // releaseMail removes an entry from the review list.
 func (s *state) releaseMail(e *TicketEntry) { remove(s, &heldMail{Ticket: e.Ticket, Entry: e.N}) }
@@ -101,7 +101,7 @@ func (s *state) hasOnlyHeldMail(t *Ticket) bool {
 func (t *Ticket) Doubtful(entries []*TicketEntry) bool {
 	doubt := false
 	for _, e := range entries {
-		if !sameAddress(t.Email, e.Email) || e.Kind != EntryMailIn || slices.Contains(e.Problems, ProblemWrongSide) {
+		if !sameAddress(t.Email, e.Email) || e.Kind != EntryMailIn || slices.Contains(e.Problems, ProblemPatronRepliedToForward) {
 			continue
 		}
 		if e.Held == NotHeld {
@@ -113,8 +113,8 @@ func (t *Ticket) Doubtful(entries []*TicketEntry) bool {
 	return doubt && !t.Verified
 }
 
-// DoubtfulPatron is Doubtful for a ticket's first entries, up to a limit; 0 = all.
-func (r Reader) DoubtfulPatron(t *Ticket, limit int) bool {
+// RequesterUnverified is Doubtful for a ticket's first entries, up to a limit; 0 = all.
+func (r Reader) RequesterUnverified(t *Ticket, limit int) bool {
 	return !t.Verified && t.Doubtful(scan[TicketEntry](r.src, Range{Prefix: string(ticketKey(t.Number)), Limit: limit}))
 }
 

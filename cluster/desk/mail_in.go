@@ -148,10 +148,10 @@ const ProblemRecipients = "recipients"
 
 func (x *IngestMail) fileHashes() []string { return []string{x.Blob} }
 
-// Tidy truncates, cleans or drops oversized and malformed fields, so that no sender can cause the
+// Sanitize truncates, cleans or drops oversized and malformed fields, so that no sender can cause the
 // command to be refused. Front ends call it before proposing. It leaves Department, Group and
 // DedupeKey alone, since an invalid value there is a front-end bug.
-func (x *IngestMail) Tidy() {
+func (x *IngestMail) Sanitize() {
 	text := cleanText(x.Text)
 	x.Text = CutBytes(text, MaxBody)
 	x.Truncated = x.Truncated || len(x.Text) < len(text)

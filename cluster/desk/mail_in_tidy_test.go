@@ -26,7 +26,7 @@ func TestTidyReportsWhatItCuts(t *testing.T) {
 		},
 	} {
 		c.mail.MessageID = "<a@b.test>"
-		c.mail.Tidy()
+		c.mail.Sanitize()
 
 		assertStrings(t, name+": problems", c.mail.Problems, c.problems...)
 		assertStrings(t, name+": Message-ID", []string{c.mail.MessageID}, "<a@b.test>")

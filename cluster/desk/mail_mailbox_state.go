@@ -28,12 +28,12 @@ type MailboxState struct {
 
 	Lost SkippedMail // filed by a clone of the desk, or before it was reverted to a snapshot
 
-	Done DoneCheckpoint
+	Done DoneFolderCheckpoint
 }
 
-// DoneCheckpoint is how far the folder of filed emails has been compared with the records. A migration
+// DoneFolderCheckpoint is how far the folder of filed emails has been compared with the records. A migration
 // can re-encode those emails, and the desk then no longer recognises the anonymised and erased ones.
-type DoneCheckpoint struct {
+type DoneFolderCheckpoint struct {
 	UIDValidity uint32 // 0 = unknown, or there is no such folder
 	Checked     Time   // the newest arrival time that was checked
 
@@ -42,7 +42,7 @@ type DoneCheckpoint struct {
 }
 
 // Handled reports whether an email was accounted for before the last migration.
-func (d DoneCheckpoint) Handled(arrived Time) bool {
+func (d DoneFolderCheckpoint) Handled(arrived Time) bool {
 	return d.Migrated != 0 && arrived <= d.Migrated && !d.Restored.Covers(arrived) && !d.Lost.Covers(arrived)
 }
 

@@ -251,9 +251,9 @@ func (s *state) mailUndelivered(m *MailOut, what, why string, to, hard []string)
 	return result
 }
 
-// NotDelivered reports whether a ticket is open because a reply failed, and has been neither resent
+// HasUndeliveredReply reports whether a ticket is open because a reply failed, and has been neither resent
 // nor followed by another reply.
-func (r Reader) NotDelivered(t *Ticket) bool {
+func (r Reader) HasUndeliveredReply(t *Ticket) bool {
 	undelivered := func(part *Ticket) bool { return part.isOpenFor(ReasonUndelivered) }
 	if t.Spam || (t.LeftAs != TicketOpen && !slices.ContainsFunc(withMerged(r.src, t), undelivered)) {
 		return false

@@ -11,12 +11,12 @@ type StaffNoticeKind string
 
 // The kinds of staff notification.
 const (
-	StaffAssigned StaffNoticeKind = "assigned" // the ticket was assigned to them
-	StaffReplied  StaffNoticeKind = "replied"  // the patron replied
-	StaffBack     StaffNoticeKind = "back"     // the ticket's snooze ended
-	StaffNotSent  StaffNoticeKind = "not-sent" // their emailed reply was not sent to the patron
-	StaffBounced  StaffNoticeKind = "bounced"  // a reply could not be delivered
-	StaffHeld     StaffNoticeKind = "held"     // an email is waiting for review
+	StaffAssigned    StaffNoticeKind = "assigned" // the ticket was assigned to them
+	StaffReplied     StaffNoticeKind = "replied"  // the patron replied
+	StaffSnoozeEnded StaffNoticeKind = "back"     // the ticket's snooze ended
+	StaffNotSent     StaffNoticeKind = "not-sent" // their emailed reply was not sent to the patron
+	StaffBounced     StaffNoticeKind = "bounced"  // a reply could not be delivered
+	StaffHeld        StaffNoticeKind = "held"     // an email is waiting for review
 )
 
 // StaffNotice is a staff notification that the leader's bridge has yet to compose.

@@ -240,7 +240,7 @@ func TestStaffMailOfMergedTicket(t *testing.T) {
 	}
 
 	s.view(ana, func(r desk.Reader) {
-		if waits := r.Waits(must1(r.Ticket(other))); len(waits) != 1 || waits[0].Email != "other@patron.test" {
+		if waits := r.ReplyWaits(must1(r.Ticket(other))); len(waits) != 1 || waits[0].Email != "other@patron.test" {
 			t.Errorf("there wait %+v", waits)
 		}
 	})

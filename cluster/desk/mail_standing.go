@@ -88,9 +88,9 @@ type MailTestResult struct {
 	Readable MailTestOutcome `since:"8"`
 }
 
-// Receives returns the result for receiving: whether the test email arrived or, if none was sent,
+// ReceiveOutcome returns the result for receiving: whether the test email arrived or, if none was sent,
 // whether the mailbox could be opened.
-func (x *MailTestResult) Receives() MailTestOutcome {
+func (x *MailTestResult) ReceiveOutcome() MailTestOutcome {
 	switch {
 	case x.Arrived:
 		return MailTestYes

@@ -77,8 +77,8 @@ func notificationByID(src ReadTx, messageID string) *MailOut {
 	return m
 }
 
-// lettersOf lists the transcript links and verification codes that were mailed for a chat.
-func lettersOf(src ReadTx, chat uint64) []*MailOut {
+// systemMailsOf lists the transcript links and verification codes that were mailed for a chat.
+func systemMailsOf(src ReadTx, chat uint64) []*MailOut {
 	return scan[MailOut](src, Range{Index: byChat, Prefix: string(chatKey(chat))})
 }
 

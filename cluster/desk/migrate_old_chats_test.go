@@ -121,7 +121,7 @@ func TestAdditionsAfterRetentionExpire(t *testing.T) {
 		s := newTestStore(t)
 		must(t, s.Connect("ana"))
 		chat := s.claimNewChat("")
-		s.postLine(ana, chat, "Online.")
+		s.postChatMessage(ana, chat, "Online.")
 		s.closeChat(ana, chat)
 		ticket := s.newAnsweredTicket()
 		s.do(ana, &desk.SetTicketState{Ticket: ticket, State: desk.TicketClosed})

@@ -18,7 +18,7 @@ import (
 
 func TestRenamedReadOptionsKeepLevels(t *testing.T) {
 	s := newTestStore(t)
-	field := desk.ReadScale()
+	field := desk.ReadScalePreset()
 	must(t, s.Admin(&desk.SetCustomField{Department: "reference", Field: field}))
 
 	want := ""

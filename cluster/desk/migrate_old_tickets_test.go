@@ -19,7 +19,7 @@ import (
 
 func TestNameAnswerIsMaskedWhateverItsLabel(t *testing.T) {
 	nameField := func(label string) desk.Command {
-		field := desk.CustomField{Name: "who", Label: label, HoldsName: desk.NameYes}
+		field := desk.CustomField{Name: "who", Label: label, HoldsName: desk.PersonNameYes}
 		return &desk.SetCustomField{Department: "reference", PreChat: true, Field: field}
 	}
 	transfer := &desk.AssignTicket{Ticket: 1, Department: "digital"}
@@ -37,7 +37,7 @@ func TestNameAnswerIsMaskedWhateverItsLabel(t *testing.T) {
 			t.Run(fmt.Sprint(label, i), func(t *testing.T) {
 				s := newTestStore(t)
 				s.do(byAdmin, nameField(label))
-				answers := []string{desk.Labelled(label, "Quill, Tova"), "Kiran", desk.Labelled("Which database?", "Scopus")}
+				answers := []string{desk.LabelledValue(label, "Quill, Tova"), "Kiran", desk.LabelledValue("Which database?", "Scopus")}
 				s.do(desk.PatronActor("token"), &desk.AskQuestion{
 					ID: "1", Department: "reference", Email: "reader@patron.test", FieldLines: 3,
 					Question: "Tova and Kiran need Scopus, says Quill\n\n" + strings.Join(answers, "\n"),
@@ -355,7 +355,7 @@ func TestUpgradeKeepsSubjectNumbers(t *testing.T) {
 		upgradeFrom(t, s.Store, 6)
 
 		s.view(node, func(r desk.Reader) {
-			if got := r.NumbersSubjects(); got != used {
+			if got := r.AddsNumberToSubject(); got != used {
 				t.Errorf("got numbered subjects %v, want %v", got, used)
 			}
 		})
@@ -433,7 +433,7 @@ func TestTicketsKeepTheirStatesInAnUpgrade(t *testing.T) {
 	named := func(want ...uint64) {
 		t.Helper()
 		s.view(ana, func(r desk.Reader) {
-			got := r.Overlooked()
+			got := r.OverlookedTickets()
 			if diff := cmp.Diff(want, numbers(got)); diff != "" {
 				t.Errorf("overlooked tickets mismatch (-want +got):\n%s", diff)
 			}

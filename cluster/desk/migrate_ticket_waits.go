@@ -49,7 +49,7 @@ func (s *state) migrateTicketBatch() {
 	put(s, w)
 }
 
-// DismissOverlooked clears the actor's list of Reader.Overlooked.
+// DismissOverlooked clears the actor's list of Reader.OverlookedTickets.
 type DismissOverlooked struct{}
 
 func (x *DismissOverlooked) apply(s *state) (Result, error) {
@@ -65,9 +65,9 @@ func (x *DismissOverlooked) apply(s *state) (Result, error) {
 	return Result{}, nil
 }
 
-// Overlooked lists the tickets that were closed before an upgrade although their patrons had
+// OverlookedTickets lists the tickets that were closed before an upgrade although their patrons had
 // written last, less than 30 days earlier. Those that were opened again since are left out.
-func (r Reader) Overlooked() (out []*Ticket) {
+func (r Reader) OverlookedTickets() (out []*Ticket) {
 	for _, o := range scan[overlooked](r.src, Range{}) {
 		t := load[Ticket](r.src, ticketKey(o.Ticket))
 		if t != nil && t.State == TicketClosed && !t.Masked() && r.canReadTicket(t) {

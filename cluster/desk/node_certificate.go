@@ -33,8 +33,8 @@ const (
 	maxCertificateItems    = 500
 	maxCertificateItemSize = 32 << 10
 	maxCertificateName     = 500
-	// CertificateLockTime is the TTL of a certificate lock.
-	CertificateLockTime = 10 * time.Minute
+	// CertificateLockTTL is the TTL of a certificate lock.
+	CertificateLockTTL = 10 * time.Minute
 )
 
 // SetCertificateItem stores an item. If Sealed is empty, it deletes the item and all items with the
@@ -91,7 +91,7 @@ func (x *LockCertificate) apply(s *state) (Result, error) {
 		}
 	}
 
-	put(s, &certificateLock{Name: x.Name, Holder: x.Holder, Until: s.now.Add(CertificateLockTime)})
+	put(s, &certificateLock{Name: x.Name, Holder: x.Holder, Until: s.now.Add(CertificateLockTTL)})
 	return Result{}, nil
 }
 

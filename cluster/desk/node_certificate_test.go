@@ -61,6 +61,6 @@ func TestSharedCertificateStorage(t *testing.T) {
 	refused(do(node, &desk.LockCertificate{Name: "order", Holder: "n1"}), desk.Conflict)
 	must(t, do(node, &desk.UnlockCertificate{Name: "order", Holder: "n0"}))
 	must(t, do(node, &desk.LockCertificate{Name: "order", Holder: "n1"}))
-	must(t, s.Advance(desk.CertificateLockTime))
+	must(t, s.Advance(desk.CertificateLockTTL))
 	must(t, do(node, &desk.LockCertificate{Name: "order", Holder: "n2"}))
 }

@@ -67,7 +67,7 @@ func (x *ContactPatron) apply(s *state) (Result, error) {
 	switch {
 	case x.Email == "":
 		return Result{}, refuse(NeedsEmail)
-	case !chat.Unreached():
+	case !chat.MissedAndNotBack():
 		return Result{}, &Error{Code: NotAllowed, Field: FieldMissed, Chat: chat.Number}
 	case chat.Email != "":
 		return Result{}, refuseField(Exists, FieldEmail)
@@ -78,8 +78,8 @@ func (x *ContactPatron) apply(s *state) (Result, error) {
 	return x.createTicket(s, chat)
 }
 
-// Unreached reports whether a chat was missed and its patron hasn't been back since.
-func (c *Chat) Unreached() bool {
+// MissedAndNotBack reports whether a chat was missed and its patron hasn't been back since.
+func (c *Chat) MissedAndNotBack() bool {
 	return c.List() == Missed || (c.State == Claimed && (c.MissedAt != 0 || c.OutOfReach) && len(c.Attached) == 0)
 }
 
@@ -160,7 +160,7 @@ func (s *state) returnReachedChat(wait settledWait, note string) uint64 {
 	}
 	put(s, chat)
 
-	if !chat.Unreached() || chat.Email != "" {
+	if !chat.MissedAndNotBack() || chat.Email != "" {
 		return 0
 	}
 	return chat.Number

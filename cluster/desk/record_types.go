@@ -101,7 +101,7 @@ var recordTypes = []recordType{
 	},
 	{
 		zero: &HeldText{}, indexes: []Index{byTime},
-		expire: expireBy(byTime, func(s *state, t *HeldText) Time { return t.At.Add(s.timeout(TimeoutHeld)) }),
+		expire: expireBy(byTime, func(s *state, t *HeldText) Time { return t.At.Add(s.timeout(TimeoutHeldText)) }),
 		holds:  "staff messages held for confirmation", until: "10 minutes have passed", why: "they can still be sent",
 	},
 	{
@@ -115,7 +115,7 @@ var recordTypes = []recordType{
 	{
 		zero:    &resend{},
 		indexes: []Index{byTime},
-		expire:  expireBy(byTime, func(s *state, r *resend) Time { return r.At.Add(s.timeout(TimeoutHeld)) }),
+		expire:  expireBy(byTime, func(s *state, r *resend) Time { return r.At.Add(s.timeout(TimeoutHeldText)) }),
 		holds:   "hashes of staff messages",
 		until:   "10 minutes have passed",
 		why:     "a resent message isn't duplicated",

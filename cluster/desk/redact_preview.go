@@ -239,7 +239,7 @@ func (r Reader) maySeeText(in record, text string) bool {
 		t := ticketOf(r.src, x.Chat)
 		return t != nil && readsTicket(t.Number) && !loadOr(r.src, &Chat{Number: x.Chat}).NoStore
 	case *Chat:
-		return readsChat(x.Number) && (text != x.Comment || r.SeesRating(x))
+		return readsChat(x.Number) && (text != x.Comment || r.CanSeeRating(x))
 	case *Ticket:
 		return readsTicket(x.Number)
 	case *TicketEntry:

@@ -92,8 +92,8 @@ func firstFlagged(src ReadTx, t *Ticket) *TicketEntry {
 	return nil
 }
 
-// FirstFlagged returns a message on t's page that may repeat redacted text, or nil if there is none.
-func (r Reader) FirstFlagged(t *Ticket) *TicketEntry {
+// FirstPossibleRepeat returns a message on t's page that may repeat redacted text, or nil if there is none.
+func (r Reader) FirstPossibleRepeat(t *Ticket) *TicketEntry {
 	if e := firstFlagged(r.src, t); e != nil && r.canReadTicket(t) {
 		return e
 	}

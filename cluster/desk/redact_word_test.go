@@ -27,7 +27,7 @@ func TestRedactedMessageLeavesOtherMessagesOfForward(t *testing.T) {
 	s := newStoreAtLevel(t, desk.Level)
 	must(t, s.Connect("ana"))
 	chat := s.claimNewChat(miaAddress)
-	s.postLine(ana, chat, "The book is ok to keep.")
+	s.postChatMessage(ana, chat, "The book is ok to keep.")
 	number := s.do(ana, &desk.PostChatMessage{Chat: chat, Text: "ok"}).MessageNumber
 	s.forwardAll(s.do(ana, &desk.OpenTicket{Chat: chat}).Ticket)
 

@@ -256,7 +256,7 @@ func (s *state) maskChat(chat *Chat) int {
 
 // purge deletes the content of an ended chat that has NoStore set.
 func (s *state) purge(chat *Chat) Result {
-	ended := slices.Contains([]ChatState{Closed, Dismissed, Ticketed}, chat.List()) && chat.FollowUp != InWrapUp
+	ended := slices.Contains([]ChatState{Closed, Dismissed, Ticketed}, chat.List()) && chat.FollowUp != WaitInWrapUp
 	if !chat.NoStore || chat.Masked || s.urgent(chat.Number) != nil || !ended {
 		return Result{}
 	}
@@ -272,7 +272,7 @@ func (s *state) deleteContent(chat *Chat) Result {
 }
 
 func (s *state) anonymise(chat *Chat, how string) Result {
-	for _, m := range lettersOf(s.tx, chat.Number) {
+	for _, m := range systemMailsOf(s.tx, chat.Number) {
 		s.clearResendCount(m.ID)
 		s.removeMail(m)
 	}

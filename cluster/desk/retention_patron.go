@@ -154,7 +154,7 @@ func (m *masker) learnFields(d *Department, values []FieldValue) {
 }
 
 // learnAnswers learns from the fields that are appended to a question.
-func (m *masker) learnAnswers(src ReadTx, d *Department, answers AnswerSpan, text string) {
+func (m *masker) learnAnswers(src ReadTx, d *Department, answers PreChatSpan, text string) {
 	m.learnValues(answers.parse(src, d, text))
 }
 

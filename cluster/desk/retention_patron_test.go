@@ -110,19 +110,19 @@ func TestRetentionMasksNamesFromAppendedFields(t *testing.T) {
 
 func TestFieldAuthorDecidesWhatIsAName(t *testing.T) {
 	s := newFieldStore(t)
-	setField := func(name, label string, choice desk.NameChoice) {
+	setField := func(name, label string, choice desk.PersonNameFlag) {
 		field := desk.CustomField{Name: name, Label: label, HoldsName: choice}
 		s.do(byAdmin, &desk.SetCustomField{Department: "north", PreChat: true, Field: field})
 	}
-	setField("a", "Nachname", desk.NameYes)
-	setField("b", "Name", desk.NameNo)
+	setField("a", "Nachname", desk.PersonNameYes)
+	setField("b", "Name", desk.PersonNameNo)
 
 	ticket := s.do(desk.PatronActor("token"), &desk.AskQuestion{
 		ID: "1", Department: "north", Email: "reader@patron.test", FieldLines: 3,
 		Question: "Mueller and Tova need Scopus\n\nNachname: Müller\nName: Scopus\nWho is with you?: Tova",
 	}).Ticket
-	setField("a", "Familienname", desk.NameYes)
-	setField("c", "Who is with you?", desk.NameYes)
+	setField("a", "Familienname", desk.PersonNameYes)
+	setField("c", "Who is with you?", desk.PersonNameYes)
 
 	s.do(byAdmin, &desk.SetTicketState{Ticket: ticket, State: desk.TicketClosed, NoAnswer: true})
 	passRetentionPeriod(t, s)

@@ -30,8 +30,8 @@ func textYears(src ReadTx) int {
 	return years
 }
 
-// TextYears returns the effective value of TextYearsSetting. It is public information.
-func (r Reader) TextYears() int { return textYears(r.src) }
+// TextRetentionYears returns the effective value of TextYearsSetting. It is public information.
+func (r Reader) TextRetentionYears() int { return textYears(r.src) }
 
 // forgetKeys removes the idempotency keys of a chat's patron, except those of later chats with the
 // same token.

@@ -30,8 +30,8 @@ func TestRetentionKeepsTicketWhileItsChatIsOpen(t *testing.T) {
 
 	must(t, s.Admin(s.departmentChange("reference", func(d *desk.Department) { d.Retention = 1 })))
 	for range 25 * 12 { // the conversation goes on for 25 hours
-		s.postLine(mia, chat, "And this one?")
-		s.postLine(ana, chat, "On the second floor.")
+		s.postChatMessage(mia, chat, "And this one?")
+		s.postChatMessage(ana, chat, "On the second floor.")
 		s.advance(5 * time.Minute)
 	}
 

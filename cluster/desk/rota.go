@@ -37,11 +37,11 @@ type Shift struct {
 
 // Limits on a rota, which has to fit into one command.
 const (
-	MaxShifts         = 1000
-	MaxExcept         = 366      // exceptions of a shift
-	MaxRotaSize       = 40 << 10 // bytes
-	maxShiftInterval  = 366
-	maxShiftEndMinute = 2 * 1440
+	MaxShifts          = 1000
+	MaxShiftExceptions = 366      // exceptions of a shift
+	MaxRotaSize        = 40 << 10 // bytes
+	maxShiftInterval   = 366
+	maxShiftEndMinute  = 2 * 1440
 )
 
 // On reports whether the shift begins on a day.
@@ -62,7 +62,7 @@ func (s *Shift) check() error {
 		return refuseField(Invalid, "place")
 	case s.From >= 1440 || s.To <= s.From || s.To > maxShiftEndMinute || s.To-s.From > 1440:
 		return refuseField(Invalid, FieldHours)
-	case s.Days > 127 || s.Every == 0 || s.Every > maxShiftInterval || len(s.Except) > MaxExcept,
+	case s.Days > 127 || s.Every == 0 || s.Every > maxShiftInterval || len(s.Except) > MaxShiftExceptions,
 		s.First == 0 && (s.Every > 1 || s.Days == 0), s.Last != 0 && s.Last < s.First:
 		return refuseField(Invalid, FieldDays)
 	}
@@ -83,8 +83,10 @@ type Rota struct {
 func (r *Rota) table() Table { return "rota" }
 func (r *Rota) key() key     { return departmentKey(r.Department) }
 
-// Fits reports whether the rota is within MaxShifts and MaxRotaSize.
-func (r *Rota) Fits() bool { return len(r.Shifts) <= MaxShifts && len(encode(nil, r)) <= MaxRotaSize }
+// WithinLimits reports whether the rota is within MaxShifts and MaxRotaSize.
+func (r *Rota) WithinLimits() bool {
+	return len(r.Shifts) <= MaxShifts && len(encode(nil, r)) <= MaxRotaSize
+}
 
 // SetRota replaces a department's shifts. Leads can do this for their own departments, admins for
 // all. Version must match the stored rota's, or it fails with Conflict (Field "edition"). The
@@ -114,7 +116,7 @@ func (x *SetRota) apply(s *state) (Result, error) {
 	}
 
 	r := &Rota{Department: d.ID, Version: old.Version + 1, By: s.staffActor(), At: s.now, Shifts: x.Shifts}
-	if !r.Fits() {
+	if !r.WithinLimits() {
 		return Result{}, refuseField(Busy, FieldShifts)
 	}
 

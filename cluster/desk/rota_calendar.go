@@ -135,7 +135,7 @@ func earliestAfter(a, b, now Time) Time {
 }
 
 // Calendar returns a department's calendar, an empty one if it has none yet. It leaves out skipped
-// shifts; see SkipsShifts.
+// shifts; see ShiftSkipFunc.
 func (r Reader) Calendar(department string) (*Calendar, error) {
 	c, err := readDepartmentRecord(r, department, &Calendar{Department: department})
 	if err != nil {

@@ -66,14 +66,14 @@ func (x *OfferShift) apply(s *state) (Result, error) {
 	return s.emitShift(&o, ShiftOffered, ""), nil
 }
 
-// AnswerShift accepts or declines the offer of a shift, or withdraws the actor's own offer.
-type AnswerShift struct {
+// AnswerShiftOffer accepts or declines the offer of a shift, or withdraws the actor's own offer.
+type AnswerShiftOffer struct {
 	Department string
 	Give       DatedShift
 	Take       bool
 }
 
-func (x *AnswerShift) apply(s *state) (Result, error) {
+func (x *AnswerShiftOffer) apply(s *state) (Result, error) {
 	o := get[ShiftOffer](s, shiftOfferKey(x.Department, x.Give))
 	me := s.env.Actor.ID
 	switch {
@@ -172,7 +172,7 @@ func (s *state) rotaAfterSwap(o *ShiftOffer) (*Rota, error) {
 		}
 	}
 
-	if !r.Fits() {
+	if !r.WithinLimits() {
 		return nil, refuseField(Busy, FieldShifts)
 	}
 	return r, nil
@@ -184,7 +184,7 @@ func (r *Rota) reassign(t DatedShift, to string) (ok bool) {
 	i := slices.IndexFunc(r.Shifts, func(shift Shift) bool {
 		return shift.Staff == t.Staff && shift.From == t.From && shift.On(t.Day)
 	})
-	if i < 0 || len(r.Shifts[i].Except) >= MaxExcept {
+	if i < 0 || len(r.Shifts[i].Except) >= MaxShiftExceptions {
 		return false
 	}
 

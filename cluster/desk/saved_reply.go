@@ -211,10 +211,10 @@ func (r Reader) SavedRepliesFor(number uint64) ([]*SavedReply, error) {
 	return r.savedReplies(r.who.ID, r.FAQLibraries(number), ""), nil
 }
 
-// HoldingCandidates is like SavedRepliesFor, but returns only the replies whose names start with that of
+// HoldingReplyCandidates is like SavedRepliesFor, but returns only the replies whose names start with that of
 // a holding reply, which includes its translations. It runs for every staff message, so its cost
 // does not depend on the number of other replies.
-func (r Reader) HoldingCandidates(number uint64) ([]*SavedReply, error) {
+func (r Reader) HoldingReplyCandidates(number uint64) ([]*SavedReply, error) {
 	if err := r.authorize(ReadDirectory, AccessObject{}); err != nil {
 		return nil, err
 	}

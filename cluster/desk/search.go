@@ -10,19 +10,19 @@ type Searcher interface {
 	Search(ctx context.Context, actor Actor, query string, o SearchOptions) (SearchResults, error)
 }
 
-// FindScope restricts a search to one kind of record. Any other value searches everything.
-type FindScope string
+// SearchScope restricts a search to one kind of record. Any other value searches everything.
+type SearchScope string
 
 // The scopes.
 const (
-	ScopeChats       FindScope = "chats"
-	ScopeTickets     FindScope = "tickets"
-	ScopeTranscripts FindScope = "transcripts" // whole chats, dated by their start; an empty query matches all
+	ScopeChats       SearchScope = "chats"
+	ScopeTickets     SearchScope = "tickets"
+	ScopeTranscripts SearchScope = "transcripts" // whole chats, dated by their start; an empty query matches all
 )
 
 // SearchOptions are the options of one search.
 type SearchOptions struct {
-	Scope  FindScope
+	Scope  SearchScope
 	After  string // SearchResults.Next of the previous page
 	ByDate bool   // sort newest first instead of by relevance
 	Limit  int    // page size

@@ -324,7 +324,7 @@ func adminSettings() []SettingInfo {
 			Name:        SecondFactorSetting,
 			Description: "who must use two-factor authentication",
 			Kind:        ChoiceKind,
-			Choices:     []SettingChoice{{"", "Nobody (optional)"}, {FactorOfAdmins, "All admins"}, {FactorOfEveryone, "Everybody"}},
+			Choices:     []SettingChoice{{"", "Nobody (optional)"}, {TwoFactorForAdmins, "All admins"}, {TwoFactorForEveryone, "Everybody"}},
 			NeedsReauth: true,
 			Page:        "/people",
 			Label:       "Required for",

@@ -279,8 +279,8 @@ func (r Reader) SMSIngested(number, id string) bool {
 	return r.require(NodeOperations) && load[smsReceipt](r.src, smsNumberKey(number).word(id)) != nil
 }
 
-// TextsFrom returns a phone's recent texts to one of the library's numbers. Nodes only.
-func (r Reader) TextsFrom(number, phone string) []*TicketEntry {
+// RecentSMSFrom returns a phone's recent texts to one of the library's numbers. Nodes only.
+func (r Reader) RecentSMSFrom(number, phone string) []*TicketEntry {
 	if !r.require(NodeOperations) {
 		return nil
 	}

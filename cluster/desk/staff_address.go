@@ -96,11 +96,11 @@ func (x *SetStaffAddress) apply(s *state) (Result, error) {
 	return s.emitStaff(StaffChanged, p), nil
 }
 
-// AwaitAddress records that the JID with a staff member's username has messaged the desk, and is
+// RecordUnlinkedJID records that the JID with a staff member's username has messaged the desk, and is
 // waiting for an admin to link it. It does nothing if an admin has already decided.
-type AwaitAddress struct{ Account string }
+type RecordUnlinkedJID struct{ Account string }
 
-func (x *AwaitAddress) apply(s *state) (Result, error) {
+func (x *RecordUnlinkedJID) apply(s *state) (Result, error) {
 	if !get[Staff](s, staffKey(x.Account)).enabled() {
 		return Result{}, refuseField(NotFound, FieldAccount)
 	}

@@ -99,20 +99,20 @@ func TestAdminsLinkStaffJIDs(t *testing.T) {
 	state("ana", desk.AddressConnected)
 	state("ben", desk.AddressNew)
 
-	do(node, &desk.AwaitAddress{Account: "ana"}) // she is connected
-	do(node, &desk.AwaitAddress{Account: "ben"})
+	do(node, &desk.RecordUnlinkedJID{Account: "ana"}) // she is connected
+	do(node, &desk.RecordUnlinkedJID{Account: "ben"})
 	state("ana", desk.AddressConnected)
 	state("ben", desk.AddressWaiting)
 	do(admin, &desk.SetStaffAddress{Account: "ben"})
 	state("ben", desk.AddressConnected)
 
 	do(admin, &desk.SetStaffAddress{Account: "ben", Refuse: true})
-	do(node, &desk.AwaitAddress{Account: "ben"})
+	do(node, &desk.RecordUnlinkedJID{Account: "ben"})
 	do(node, &desk.RecordSubscription{Account: "ben", Subscription: desk.Subscribed})
 	state("ben", desk.AddressRefused)
 
 	state("lena", desk.AddressNew)
-	do(node, &desk.AwaitAddress{Account: "lena"})
+	do(node, &desk.RecordUnlinkedJID{Account: "lena"})
 	do(admin, &desk.SetSetting{Setting: desk.Setting{Name: desk.StaffDomainSetting, Value: domain}})
 	state("lena", desk.AddressConnected)
 	state("dora", desk.AddressConnected)

@@ -136,9 +136,9 @@ func (r Reader) WebPushSubscription(id string) (*WebPushSubscription, error) {
 	return readOneAuthorized[WebPushSubscription](r, NodeOperations, (&WebPushSubscription{ID: id}).key(), "browser")
 }
 
-// PushesFor returns the subscriptions to notify about a waiting chat: those of disconnected staff
+// PushTargetsForChat returns the subscriptions to notify about a waiting chat: those of disconnected staff
 // who were rung, or are on shift for its department by rota or override. Nodes only.
-func (r Reader) PushesFor(number uint64, now Time) []*WebPushSubscription {
+func (r Reader) PushTargetsForChat(number uint64, now Time) []*WebPushSubscription {
 	if !r.require(NodeOperations) {
 		return nil
 	}
@@ -163,10 +163,10 @@ func (r Reader) answersChat(number uint64, now Time) func(*Staff) bool {
 	}
 }
 
-// PushesForHelp returns the subscriptions to notify about a call for help: those of the contacts
+// PushTargetsForHelpCall returns the subscriptions to notify about a call for help: those of the contacts
 // and, once the call has escalated, of all staff on shift. Connected staff are skipped, as their
 // sessions get the call. Nodes only.
-func (r Reader) PushesForHelp(number uint64, now Time) []*WebPushSubscription {
+func (r Reader) PushTargetsForHelpCall(number uint64, now Time) []*WebPushSubscription {
 	if !r.require(NodeOperations) {
 		return nil
 	}

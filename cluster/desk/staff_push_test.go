@@ -66,7 +66,7 @@ func (p *pushDesk) openChat() uint64 {
 func (p *pushDesk) assertPushes(when string, chat uint64, want ...string) {
 	p.t.Helper()
 	must(p.t, p.s.View(p.t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
-		found := r.PushesFor(chat, p.s.Now())
+		found := r.PushTargetsForChat(chat, p.s.Now())
 		var got []string
 		for _, b := range found {
 			got = append(got, b.Account)

@@ -25,8 +25,8 @@ func QuestionID(chat uint64, rest string) string {
 	return fmt.Sprintf("%s%d-%s", questionIDPrefix, chat, rest)
 }
 
-// AskedAbout returns the chat that a colleague's question is about, or 0 for any other message.
-func (m *DirectMessage) AskedAbout() uint64 {
+// ReferencedChat returns the chat that a colleague's question is about, or 0 for any other message.
+func (m *DirectMessage) ReferencedChat() uint64 {
 	id, ours := strings.CutPrefix(m.ID, questionIDPrefix)
 	chat, _, _ := strings.Cut(id, "-")
 	n, err := strconv.ParseUint(chat, 10, 53)
@@ -40,16 +40,16 @@ func (m *DirectMessage) AskedAbout() uint64 {
 // Only the first message to the asker counts, unless the asker has written again or answerWindow has
 // passed. Its author is told in the same conversation, which every client shows.
 func (s *state) addAnswerAsNote(m *DirectMessage) {
-	if m.AskedAbout() != 0 || checkText(m.Body, "body") != nil {
+	if m.ReferencedChat() != 0 || checkText(m.Body, "body") != nil {
 		return
 	}
 
 	q := s.answeredBy(m)
-	if q == nil || q.AskedAbout() == 0 || s.now.Sub(q.At) > answerWindow {
+	if q == nil || q.ReferencedChat() == 0 || s.now.Sub(q.At) > answerWindow {
 		return
 	}
 
-	chat := get[Chat](s, chatKey(q.AskedAbout()))
+	chat := get[Chat](s, chatKey(q.ReferencedChat()))
 	if chat == nil || (chat.State != Waiting && chat.State != Claimed) {
 		return
 	}

@@ -196,9 +196,9 @@ func (r Reader) ReadPosition(account string) uint64 {
 	return loadOr(r.src, &position{Account: account}).Seq
 }
 
-// Handled returns the highest stanza count that the log has for a stream management ID (XEP-0198),
+// HandledStanzaCount returns the highest stanza count that the log has for a stream management ID (XEP-0198),
 // and the stream's account.
-func (r Reader) Handled(smID string) (uint32, string, error) {
+func (r Reader) HandledStanzaCount(smID string) (uint32, string, error) {
 	if err := r.authorize(NodeOperations, AccessObject{}); err != nil || smID == "" || strings.ContainsRune(smID, 0) {
 		return 0, "", err
 	}

@@ -10,9 +10,9 @@ import (
 // PresenceShow is the availability that a client announces for its user (RFC 6121 §4.7.2.1).
 type PresenceShow string
 
-// The values. NoShow means that the session hasn't sent presence, so chats don't ring there.
+// The values. ShowNone means that the session hasn't sent presence, so chats don't ring there.
 const (
-	NoShow     PresenceShow = ""
+	ShowNone   PresenceShow = ""
 	ShowOnline PresenceShow = "online"
 	ShowChat   PresenceShow = "chat"
 	ShowAway   PresenceShow = "away"
@@ -46,7 +46,7 @@ type Session struct {
 func (x *Session) Live() bool { return x.Ended == 0 && !x.Lost }
 
 // receivesRings reports whether the session is live, and its presence lets chats ring in it.
-func (x *Session) receivesRings() bool { return x.Live() && x.Show != NoShow && x.Priority >= 0 }
+func (x *Session) receivesRings() bool { return x.Live() && x.Show != ShowNone && x.Priority >= 0 }
 
 func (x *Session) table() Table { return "session" }
 func (x *Session) key() key     { return key("").word(x.ID) }
@@ -226,7 +226,7 @@ func (x *SetShow) apply(s *state) (Result, error) {
 	switch {
 	case session == nil || session.Ended != 0:
 		return Result{}, refuseField(NotFound, FieldID)
-	case !slices.Contains([]PresenceShow{NoShow, ShowOnline, ShowChat, ShowAway, ShowXA, ShowDND}, x.Show):
+	case !slices.Contains([]PresenceShow{ShowNone, ShowOnline, ShowChat, ShowAway, ShowXA, ShowDND}, x.Show):
 		return Result{}, refuseField(Invalid, "show")
 	}
 
@@ -236,7 +236,7 @@ func (x *SetShow) apply(s *state) (Result, error) {
 
 	if session.Show != x.Show {
 		session.Changed = s.now
-		if x.Show == NoShow {
+		if x.Show == ShowNone {
 			defer s.signedOff(session.Account)
 		}
 	}
@@ -250,7 +250,7 @@ func (x *SetShow) apply(s *state) (Result, error) {
 	if session.receivesRings() && !session.hasPush(s.tx) {
 		s.endLapse(session.Account)
 	}
-	if x.Show == NoShow { // unavailable presence leaves all rooms (RFC 6121 §4.6.3)
+	if x.Show == ShowNone { // unavailable presence leaves all rooms (RFC 6121 §4.6.3)
 		s.leaveRooms(session)
 	}
 

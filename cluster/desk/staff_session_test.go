@@ -234,7 +234,7 @@ func TestStanzaOfEndedSessionIsRefused(t *testing.T) {
 	}
 
 	must(t, s.View(context.Background(), desk.NodeActor("n0"), func(r desk.Reader) error {
-		n, account, err := r.Handled(desktest.SessionID("ana"))
+		n, account, err := r.HandledStanzaCount(desktest.SessionID("ana"))
 		if n != 1 || account != "ana" {
 			t.Errorf("handled %d of %q, want 1 of ana", n, account)
 		}

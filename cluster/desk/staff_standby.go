@@ -183,13 +183,13 @@ func (e *Event) rungAccounts() []string {
 	return nil
 }
 
-// scheduleWake sets the account's TimerWake timer to the earliest deadline of its devices.
+// scheduleWake sets the account's TimerDeviceWake timer to the earliest deadline of its devices.
 func (s *state) scheduleWake(account string) {
 	var next Time
 	for _, x := range registrationsOf(s.tx, account) {
 		next = earliestAfter(next, x.Deadline, 0)
 	}
-	putOrRemove(s, &Timer{Kind: TimerWake, Name: account, At: next}, next != 0)
+	putOrRemove(s, &Timer{Kind: TimerDeviceWake, Name: account, At: next}, next != 0)
 }
 
 // wakeDue takes the devices that have missed their deadline off standby.
@@ -239,16 +239,16 @@ func (s *state) expectOwner(chat *Chat) {
 	}
 }
 
-// WakesFor reports whether one of the actor's devices is being woken for a chat.
-func (r Reader) WakesFor(chat uint64) bool {
+// IsWakingDeviceFor reports whether one of the actor's devices is being woken for a chat.
+func (r Reader) IsWakingDeviceFor(chat uint64) bool {
 	return slices.ContainsFunc(pushDevicesOf(r.src, r.who.ID), func(d *PushDevice) bool { return d.Standby.Chat == chat })
 }
 
 // StandbyShow returns the presence with which the actor's sleeping browsers keep them on duty, or
-// NoShow if they do not.
+// ShowNone if they do not.
 func (r Reader) StandbyShow() PresenceShow {
 	if !onDuty(loadDuty(r.src, r.who.ID).State) {
-		return NoShow
+		return ShowNone
 	}
 
 	best := Unavailable
@@ -264,7 +264,7 @@ func (r Reader) StandbyShow() PresenceShow {
 	case Away:
 		return ShowAway
 	}
-	return NoShow
+	return ShowNone
 }
 
 // OfflineWhenAsleep reports whether the actor has a device with push that would not keep them on duty

@@ -62,7 +62,7 @@ func (s *state) endLapse(account string) bool {
 // endLapseOnActivity ends the actor's lapse if the current command shows that they attend to chats.
 func (s *state) endLapseOnActivity() {
 	switch s.env.Command.(type) {
-	case *ClaimChat, *DeclineRing, *AcceptTransfer, *PostChatMessage, *PostFile, *SendHeld, *CloseChat:
+	case *ClaimChat, *DeclineRing, *AcceptTransfer, *PostChatMessage, *PostFile, *SendHeldText, *CloseChat:
 		if me := s.staffActor(); me != "" && s.endLapse(me) {
 			s.updateDuty(me)
 		}

@@ -233,7 +233,7 @@ func TestStandbyEnds(t *testing.T) {
 			p.as("ben", &desk.SetOutOfOffice{OutOfOffice: desk.OutOfOffice{Until: p.s.Now().Add(48 * time.Hour)}})
 		},
 		"offline": func(p *standbyDesk) {
-			p.wake(desk.NoShow)
+			p.wake(desk.ShowNone)
 			p.sleep()
 		},
 		"settings": func(p *standbyDesk) {

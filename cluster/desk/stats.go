@@ -205,7 +205,7 @@ func (r Reader) ChatStats(chat *Chat) ChatStats {
 
 // leftHelped reports whether the patron left the queue because they found the answer.
 func (c *Chat) leftHelped() bool {
-	return c.Helped || c.FollowUp == Nowhere // Helped is unset before level 7
+	return c.Helped || c.FollowUp == WaitNowhere // Helped is unset before level 7
 }
 
 // AnsweredByFAQ reports whether a chat has the state of a missed one only because its patron found the

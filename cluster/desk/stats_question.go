@@ -17,7 +17,7 @@ type QuestionStats struct {
 	Channel    Channel
 	Tags       []string     // under their current names
 	Choices    []FieldValue // values of choice fields, under the current names of their options
-	Staff      string       // who handled it; "" if unknown, or unless Reader.SeesStaffStats
+	Staff      string       // who handled it; "" if unknown, or unless Reader.CanSeeStaffStats
 
 	// FollowUp is set unless it is a question of its own: for a ticket that continues a chat or recorded
 	// question or that staff began, and for an unanswered chat whose ticket was merged into another.
@@ -38,15 +38,15 @@ type QuestionStats struct {
 	Consultation bool
 }
 
-// SeesStaffStats reports whether the actor may see a department's statistics per person. They
+// CanSeeStaffStats reports whether the actor may see a department's statistics per person. They
 // must lead it, and an admin must have enabled StaffStatsSetting.
-func (r Reader) SeesStaffStats(department string) bool {
+func (r Reader) CanSeeStaffStats(department string) bool {
 	return r.who.Kind == StaffKind && r.Setting(StaffStatsSetting) != "" &&
 		Can(*r.who, ManageDepartment, AccessObject{Departments: []string{department}})
 }
 
-// ReadsTranscripts reports whether the actor may read all chats of a department.
-func (r Reader) ReadsTranscripts(d *Department) bool {
+// CanReadTranscripts reports whether the actor may read all chats of a department.
+func (r Reader) CanReadTranscripts(d *Department) bool {
 	return Can(*r.who, ReadChat, AccessObject{Departments: d.AnsweringDepartments()})
 }
 
@@ -75,7 +75,7 @@ type questionScan struct {
 	Reader
 	filter      StatsFilter
 	departments map[string]*Department
-	perPerson   map[string]bool // the departments with SeesStaffStats
+	perPerson   map[string]bool // the departments with CanSeeStaffStats
 	do          func(QuestionStats) error
 }
 
@@ -88,7 +88,7 @@ func (r Reader) eachQuestion(f StatsFilter, do func(QuestionStats) error, source
 	s := &questionScan{r, f, map[string]*Department{}, map[string]bool{}, do}
 	for _, d := range scan[Department](r.src, Range{}) {
 		s.departments[d.ID] = d
-		if r.SeesStaffStats(d.ID) {
+		if r.CanSeeStaffStats(d.ID) {
 			s.perPerson[d.ID] = true
 		}
 	}

@@ -42,30 +42,30 @@ type TimeSpent uint8
 
 // The values of TimeSpent.
 const (
-	SpentShort TimeSpent = iota + 1
-	SpentMedium
-	SpentLong
+	TimeSpentShort TimeSpent = iota + 1
+	TimeSpentMedium
+	TimeSpentLong
 )
 
 // TimeSpentOf returns the range that contains d.
 func TimeSpentOf(d time.Duration) TimeSpent {
 	switch {
 	case d < 5*time.Minute:
-		return SpentShort
+		return TimeSpentShort
 	case d <= 15*time.Minute:
-		return SpentMedium
+		return TimeSpentMedium
 	}
-	return SpentLong
+	return TimeSpentLong
 }
 
 // Label returns the range in words, or "" if it is unknown.
 func (t TimeSpent) Label() string {
 	switch t {
-	case SpentShort:
+	case TimeSpentShort:
 		return "Under 5 min"
-	case SpentMedium:
+	case TimeSpentMedium:
 		return "5–15 min"
-	case SpentLong:
+	case TimeSpentLong:
 		return "Over 15 min"
 	}
 	return ""
@@ -145,7 +145,7 @@ type QuestionDetails struct {
 }
 
 func (s *state) setDetails(d *Department, q *RecordedQuestion, details QuestionDetails) error {
-	if details.Spent > SpentLong {
+	if details.Spent > TimeSpentLong {
 		return refuseField(Invalid, "spent")
 	}
 	if refusal := s.setValues(d, &q.Fields, details.Fields); refusal != nil {

@@ -96,7 +96,7 @@ func (s *state) checkImportedQuestion(d *Department, q *RecordedQuestion) error 
 		return refuseField(Invalid, "time")
 	case q.Channel.Label() == "":
 		return refuseField(Invalid, "channel")
-	case q.Spent > SpentLong:
+	case q.Spent > TimeSpentLong:
 		return refuseField(Invalid, "spent")
 	case q.By != "" && get[Staff](s, staffKey(q.By)) == nil:
 		return refuseField(NotFound, FieldStaff)

@@ -109,8 +109,8 @@ type Ticket struct {
 	Fields   []FieldValue `since:"6"` // values of custom fields
 	Question string       `since:"6"` // ID of the RecordedQuestion that it follows up
 
-	Parts     []uint64   `since:"4"` // the tickets that were merged into this one, or into one of those
-	ReadMarks []ReadMark `since:"4"` // per-account read positions
+	Parts     []uint64           `since:"4"` // the tickets that were merged into this one, or into one of those
+	ReadMarks []TicketReadMarker `since:"4"` // per-account read positions
 
 	Erasure ErasureState `since:"9"` // see Erased
 
@@ -518,8 +518,8 @@ func firstWords(text string) string {
 // SubjectNumberSetting adds [#n] to the subject of replies to email.
 const SubjectNumberSetting = "mail.subject-number"
 
-// NumbersSubjects reports whether replies to email get [#n] in their subject.
-func (r Reader) NumbersSubjects() bool {
+// AddsNumberToSubject reports whether replies to email get [#n] in their subject.
+func (r Reader) AddsNumberToSubject() bool {
 	return settingOf(r.src, SubjectNumberSetting) == SettingOn
 }
 

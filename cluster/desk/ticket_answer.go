@@ -237,7 +237,7 @@ func (s *state) admitHeldEntry(t *Ticket, e *TicketEntry) (Result, error) {
 	case own.Email == "":
 		own.Email = e.Email
 		s.recordRequester(own, own.Name, "")
-	case e.JoinsUnticked():
+	case e.JoinsAsOptionalRecipient():
 		own.addListed([]string{e.Email})
 		if !own.HasParticipant(e.Email) {
 			return Result{}, refuseField(Busy, FieldCc)

@@ -260,5 +260,5 @@ func (s *state) undoAssignment(t *Ticket, to, department, keptFor string) Result
 	return result.and(s.updateState(t))
 }
 
-// RestoresCover reports whether the desk's feature level includes AssignTicket.Undo.
-func (r Reader) RestoresCover() bool { return featureUndoRestores.enabledAt(FeatureLevel(r.src)) }
+// CanUndoAssignment reports whether the desk's feature level includes AssignTicket.Undo.
+func (r Reader) CanUndoAssignment() bool { return featureUndoRestores.enabledAt(FeatureLevel(r.src)) }

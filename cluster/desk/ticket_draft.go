@@ -73,8 +73,8 @@ func (d *Draft) add(text string) bool {
 // dropIDs truncates IDs to the length of Lines.
 func (d *Draft) dropIDs() { d.IDs = firstN(d.IDs, len(d.Lines)) }
 
-// LineOf returns the index of the newest line with this message ID, or -1.
-func (d *Draft) LineOf(id string) int {
+// LineIndex returns the index of the newest line with this message ID, or -1.
+func (d *Draft) LineIndex(id string) int {
 	for i := min(len(d.IDs), len(d.Lines)) - 1; i >= 0 && id != ""; i-- {
 		if d.IDs[i] == id {
 			return i
@@ -109,9 +109,9 @@ func (d *Draft) boxesEmpty() bool {
 // saveDraft stores a draft that its owner has edited, and updates the typing indicator.
 func (s *state) saveDraft(t *Ticket, d *Draft) Result {
 	if !d.HasReply() && !d.HasNote() {
-		s.emitWriting(t, d, 0)
+		s.emitTicketTyping(t, d, 0)
 	} else {
-		s.emitWriting(t, d, typingTimeout)
+		s.emitTicketTyping(t, d, typingTimeout)
 	}
 	return s.storeDraft(t, d)
 }
@@ -159,10 +159,10 @@ const (
 	composingTimeout = 5 * time.Minute
 )
 
-// emitWriting shows colleagues a typing indicator for the given duration, or clears it if that is
+// emitTicketTyping shows colleagues a typing indicator for the given duration, or clears it if that is
 // 0. An active indicator is refreshed before it expires, but not on every call. The caller stores
 // the draft.
-func (s *state) emitWriting(t *Ticket, d *Draft, duration time.Duration) {
+func (s *state) emitTicketTyping(t *Ticket, d *Draft, duration time.Duration) {
 	left := max(0, d.Typing.Sub(s.now))
 	upToDate := duration == left || (duration > 0 && (duration-left).Abs() < typingTimeout/2)
 	if upToDate {
@@ -191,7 +191,7 @@ func (s *state) actorDraft(ticket uint64) (*Ticket, *Draft, error) {
 }
 
 // AddDraftLine appends a line to the actor's draft. The result's MessageNumber is the new line count. It
-// sets Draft.To to Reader.DraftGoesTo, which the front end must show if that changes it.
+// sets Draft.To to Reader.DraftRecipients, which the front end must show if that changes it.
 type AddDraftLine struct {
 	Ticket uint64
 	Text   string
@@ -246,7 +246,7 @@ func (x *ChangeDraftLine) apply(s *state) (Result, error) {
 		return Result{}, err
 	}
 
-	switch i := d.LineOf(x.ID); {
+	switch i := d.LineIndex(x.ID); {
 	case i < 0:
 		return Result{}, refuseField(NotFound, FieldChatMessage)
 	case x.Text == "":
@@ -387,7 +387,7 @@ func (s *state) confirmDraft(t *Ticket, to []string, version uint64) {
 	}
 }
 
-// SendDraft sends the actor's draft to Reader.DraftGoesTo. It fails with NewerMessage if the
+// SendDraft sends the actor's draft to Reader.DraftRecipients. It fails with NewerMessage if the
 // ticket has entries that the actor hasn't seen, and with Conflict if they were shown other
 // recipients, or this session has not shown the draft's options. MarkTicketRead acknowledges either.
 type SendDraft struct {
@@ -502,7 +502,7 @@ func (x *SetTicketTyping) apply(s *state) (Result, error) {
 		duration = composingTimeout
 	}
 
-	s.emitWriting(t, d, duration)
+	s.emitTicketTyping(t, d, duration)
 	putOrRemove(s, d, x.On || !d.empty())
 	return Result{Ticket: t.Number}, nil
 }

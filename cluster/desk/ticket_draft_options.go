@@ -66,9 +66,9 @@ func (d *Draft) NeedsReview(session string) bool {
 	return unusual && !slices.Contains(d.ShownIn, session)
 }
 
-// DraftGoesTo returns the addresses to which SendDraft sends a draft: those that its owner chose,
+// DraftRecipients returns the addresses to which SendDraft sends a draft: those that its owner chose,
 // unless they have left the ticket, or else the defaults. There are none if NeedsRecipients.
-func (r Reader) DraftGoesTo(t *Ticket, d *Draft) []string {
+func (r Reader) DraftRecipients(t *Ticket, d *Draft) []string {
 	if r.NeedsRecipients(t, d) {
 		return nil
 	}

@@ -98,7 +98,7 @@ type TicketEntry struct {
 	Subject    string         `text:"words" since:"5"` // the email's subject
 	NewSubject bool           `since:"5"`              // IngestMail.NewSubject
 	Inline     bool           `since:"5"`              // IngestMail.Inline
-	Answers    AnswerSpan     `since:"6"`              // the part of Text that answers pre-chat questions
+	Answers    PreChatSpan    `since:"6"`              // the part of Text that answers pre-chat questions
 	CardMasked bool           `since:"7"`              // a payment card number was removed from Text
 
 	Quote  QuoteChoice  `since:"7"` // for a reply

@@ -267,9 +267,9 @@ func copyForwardItems(items []ForwardItem, utcOffset time.Duration) (TicketEntry
 	return e, nil
 }
 
-// UnsentCopy returns a forward's first entry unless an email before entry n has carried it. It
+// UnsentForwardEntry returns a forward's first entry unless an email before entry n has carried it. It
 // returns nil for any other ticket.
-func (r Reader) UnsentCopy(t *Ticket, n uint64) *TicketEntry { return unsentCopy(r.src, t, n) }
+func (r Reader) UnsentForwardEntry(t *Ticket, n uint64) *TicketEntry { return unsentCopy(r.src, t, n) }
 
 func unsentCopy(src ReadTx, t *Ticket, n uint64) *TicketEntry {
 	if t.Parent == 0 {

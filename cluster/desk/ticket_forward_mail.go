@@ -4,9 +4,9 @@ package desk
 
 import "slices"
 
-// ProblemWrongSide in [TicketEntry.Problems] marks an email from the patron's side that replies to a
+// ProblemPatronRepliedToForward in [TicketEntry.Problems] marks an email from the patron's side that replies to a
 // forward, which they should never have seen.
-const ProblemWrongSide = "wrong side"
+const ProblemPatronRepliedToForward = "wrong side"
 
 // patronSide lists the addresses that must not take part in a forward: those that may be a patron's
 // own, and the default Cc recipients.
@@ -80,7 +80,7 @@ func (s *state) holdOnParent(x *IngestMail, matched *Ticket) (result Result, hel
 	e := x.entry()
 	e.Held = HeldUnverified
 	e.References = nil
-	e.Problems = append([]string{ProblemWrongSide}, e.Problems...)
+	e.Problems = append([]string{ProblemPatronRepliedToForward}, e.Problems...)
 
 	own := s.ownTicketIn(ticketMatch{ticket: s.resolveTicket(matched.Parent), number: matched.Parent}, x.From)
 	e.Aside = !containsAddress(own.Recipients(), x.From)
@@ -108,7 +108,7 @@ func (r Reader) ThirdPartyMessage(t *Ticket) *TicketEntry {
 		wasAsked := slices.ContainsFunc(thread[i:], func(earlier *TicketEntry) bool {
 			return earlier.Aside && (containsAddress(earlier.Recipients, e.Email) || sameAddress(earlier.Email, e.Email))
 		})
-		if wasAsked && !e.KnownTo(patron) {
+		if wasAsked && !e.HasSenderOrRecipient(patron) {
 			return e
 		}
 		return nil

@@ -202,7 +202,7 @@ func TestForwardIsExportedMaskedAndErasedWithItsParent(t *testing.T) {
 func TestRedactionReachesForwardedTranscript(t *testing.T) {
 	s := newShift(t)
 	chat := s.claimNewChat(miaAddress)
-	s.postLine(ana, chat, "Your password is swordfish.")
+	s.postChatMessage(ana, chat, "Your password is swordfish.")
 	s.forwardAll(s.do(ana, &desk.OpenTicket{Chat: chat}).Ticket)
 
 	s.do(ana, &desk.RedactChatMessage{Chat: chat, Word: "swordfish"})

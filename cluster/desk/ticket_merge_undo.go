@@ -14,7 +14,7 @@ type mergeEffect struct {
 	Own, Target  listingChange
 	Spam         bool
 	Unread       uint64 // the ticket's own count, which was added to TargetUnread
-	ReadMarks    []ReadMark
+	ReadMarks    []TicketReadMarker
 	TargetUnread uint64
 	TargetClosed bool // webhooks knew the target as closed
 }

@@ -24,7 +24,7 @@ func (s *state) deselectOmittedCc(t *Ticket, e *TicketEntry) {
 	}
 
 	for _, part := range s.requesterTickets(t) {
-		kept := slices.DeleteFunc(slices.Clone(part.Cc), func(a string) bool { return !e.KnownTo(a) })
+		kept := slices.DeleteFunc(slices.Clone(part.Cc), func(a string) bool { return !e.HasSenderOrRecipient(a) })
 		if len(kept) < len(part.Cc) {
 			s.deselectInDrafts(part, kept)
 			part.selectCc(kept)
@@ -70,7 +70,7 @@ func (s *state) withoutOmittedCc(t *Ticket, u *sendUndo, reply *TicketEntry, to 
 		wasDefault := slices.ContainsFunc(u.Tickets, func(effect sendEffect) bool { return containsAddress(effect.Before.Cc, address) })
 		omitted := slices.ContainsFunc(later, func(e *TicketEntry) bool {
 			fromRequester := e.NewSender || includesRequester([]string{e.Email}, parts)
-			return e.needsAnswer() && fromRequester && !e.KnownTo(address)
+			return e.needsAnswer() && fromRequester && !e.HasSenderOrRecipient(address)
 		})
 		return (wasDefault || omitted) && isUnticked(parts, address)
 	})

@@ -443,7 +443,7 @@ func (s *state) newTicketFrom(chat *Chat, department, subject, by string) *Ticke
 	question := loadOr(s.tx, &ChatMessage{Chat: chat.Number, Number: 1})
 	department = cmp.Or(department, chat.Department)
 	subject = cmp.Or(subject, firstWords(question.Text))
-	unanswered := chat.Unreached() || chat.FollowUp == InTicket
+	unanswered := chat.MissedAndNotBack() || chat.FollowUp == WaitInTicket
 	promisedInChat := s.owesTicket(chat) && chat.ClaimedAt != 0
 	wrappedUp := chat.Undecided && by != "" && by == chat.Owner
 
@@ -461,7 +461,7 @@ func (s *state) newTicketFrom(chat *Chat, department, subject, by string) *Ticke
 		Fields:     s.choiceValues(department, chat.Fields),
 		By:         by,
 		Verified:   chat.Verified,
-		StandsIn:   chat.FollowUp == InTicket,
+		StandsIn:   chat.FollowUp == WaitInTicket,
 		Missed:     unanswered && !promisedInChat && !wrappedUp,
 	})
 
@@ -505,7 +505,7 @@ type AskQuestion struct {
 	FieldLines uint64       `since:"7"` // as OpenChat.FieldLines
 	Subject    string       `since:"7"` // "" = the question's first words
 
-	ExtraLines uint64 `since:"8"` // see AnswerSpan.Extra
+	ExtraLines uint64 `since:"8"` // see PreChatSpan.Extra
 }
 
 func (x *AskQuestion) fileHashes() []string { return []string{x.Blob} }

@@ -55,7 +55,7 @@ func (m *discardedMail) key() key     { return key("").word(m.Hash) }
 
 // hasSoleOriginal reports whether an entry's original email may have content that the entry lacks.
 func (e *TicketEntry) hasSoleOriginal() bool {
-	incomplete := slices.ContainsFunc(e.Problems, func(p string) bool { return p != ProblemWrongSide })
+	incomplete := slices.ContainsFunc(e.Problems, func(p string) bool { return p != ProblemPatronRepliedToForward })
 	return e.Blob != "" && (incomplete || e.Truncated || e.QuoteMasked || e.RemotePictures > 0 || e.CharsetAssumed)
 }
 

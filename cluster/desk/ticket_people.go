@@ -180,8 +180,8 @@ func (r Reader) Correspondents(t *Ticket) []Correspondent {
 	return correspondents(withMerged(r.src, t))
 }
 
-// AnswerGoesTo returns the default recipients of the next reply.
-func (r Reader) AnswerGoesTo(t *Ticket) []string {
+// DefaultReplyRecipients returns the default recipients of the next reply.
+func (r Reader) DefaultReplyRecipients(t *Ticket) []string {
 	return selectedAddresses(r.Correspondents(t))
 }
 

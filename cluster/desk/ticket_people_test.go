@@ -168,7 +168,7 @@ func TestCcLimitIsReported(t *testing.T) {
 	want := []string{desk.ProblemRecipients}
 
 	mail := desk.IngestMail{Cc: cc}
-	mail.Tidy()
+	mail.Sanitize()
 	if !slices.Equal(mail.Problems, want) {
 		t.Errorf("one email: got problems %q, want %q", mail.Problems, want)
 	}
@@ -218,6 +218,6 @@ func TestNewSenderUnticksNoCcAtLevel16(t *testing.T) {
 	s.do(ana, &desk.AcceptHeldEntry{Ticket: n, Entry: held.Entry})
 
 	s.view(ana, func(r desk.Reader) {
-		assertStrings(t, "recipients", r.AnswerGoesTo(must1(r.Ticket(n))), "bea@patron.test", "cy@patron.test", "bea@home.test")
+		assertStrings(t, "recipients", r.DefaultReplyRecipients(must1(r.Ticket(n))), "bea@patron.test", "cy@patron.test", "bea@home.test")
 	})
 }

@@ -144,7 +144,7 @@ func quoteCaution(src ReadTx, t *Ticket, e *TicketEntry) QuoteCaution {
 		return QuoteDisabled
 	case isConfidential(src, t):
 		return QuoteConfidential
-	case e.Auth.suspect(), slices.Contains(e.Problems, ProblemWrongSide):
+	case e.Auth.suspect(), slices.Contains(e.Problems, ProblemPatronRepliedToForward):
 		return QuoteForged
 	case e.Ref != 0 && !patronGaveAddress(src, t):
 		return QuoteLookedUp
@@ -180,8 +180,10 @@ func (e *TicketEntry) readers() []string {
 	return all
 }
 
-// KnownTo reports whether an address wrote or received the entry's email.
-func (e *TicketEntry) KnownTo(addr string) bool { return containsAddress(e.readers(), addr) }
+// HasSenderOrRecipient reports whether an address wrote or received the entry's email.
+func (e *TicketEntry) HasSenderOrRecipient(addr string) bool {
+	return containsAddress(e.readers(), addr)
+}
 
 // redactQuotes deletes the stored emails that may quote a chat's question, if a redaction changes it.
 func (s *state) redactQuotes(t *Ticket, message *ChatMessage, word mask.Phrase) {

@@ -168,8 +168,8 @@ func (t *Ticket) resendTo(e *TicketEntry) (out []string) {
 	return out
 }
 
-// ResendGoesTo lists the addresses to which ResendEntry would send the mail of an entry.
-func (r Reader) ResendGoesTo(e *TicketEntry) ([]string, error) {
+// ResendRecipients lists the addresses to which ResendEntry would send the mail of an entry.
+func (r Reader) ResendRecipients(e *TicketEntry) ([]string, error) {
 	t, err := r.UnmergedTicket(e.Ticket)
 	if err != nil {
 		return nil, err

@@ -35,7 +35,7 @@ type ReplyPerson struct {
 // ReplyRecipients describes a draft reply in t or, if d is nil, a new one.
 func (r Reader) ReplyRecipients(t *Ticket, d *Draft) ReplyRecipients {
 	d = cmp.Or(d, &Draft{})
-	x := r.describeRecipients(withMerged(r.src, t), r.DraftGoesTo(t, d))
+	x := r.describeRecipients(withMerged(r.src, t), r.DraftRecipients(t, d))
 	for i, p := range x.People {
 		x.People[i].Added = p.Gets && d.HasReply() && len(d.To) > 0 && !containsAddress(d.To, p.Email)
 	}
@@ -71,14 +71,14 @@ func (r Reader) describeRecipients(parts []*Ticket, to []string) ReplyRecipients
 			if p.Unticked {
 				p.Reason = cmp.Or(p.Reason, whyUnticked(part, entries, p.Email))
 			}
-			if p.Gets && len(emails) > 0 && !emails[0].KnownTo(p.Email) {
+			if p.Gets && len(emails) > 0 && !emails[0].HasSenderOrRecipient(p.Email) {
 				p.MissedLatest = true
 			}
 
 			waitsInVain := p.Since != 0 && !p.Gets && len(to) > 0 && !includesRequester([]string{p.Email}, parts)
 			if own := slices.IndexFunc(emails, isEmailFrom(p.Email)); own >= 0 && waitsInVain {
 				p.Overlooked = true
-				p.Private = !emails[own].KnownTo(part.Email)
+				p.Private = !emails[own].HasSenderOrRecipient(part.Email)
 			}
 		}
 	}
@@ -123,7 +123,7 @@ func isEmailFrom(address string) func(*TicketEntry) bool {
 // whyUnticked returns ReplyPerson.Reason, given t's entries, newest first.
 func whyUnticked(t *Ticket, entries []*TicketEntry, address string) string {
 	last := slices.IndexFunc(entries, func(e *TicketEntry) bool {
-		return isEmailFrom(t.Email)(e) || (e.NewSender && !e.KnownTo(address))
+		return isEmailFrom(t.Email)(e) || (e.NewSender && !e.HasSenderOrRecipient(address))
 	})
 	if last < 0 || t.Parent != 0 {
 		return ""
@@ -134,7 +134,7 @@ func whyUnticked(t *Ticket, entries []*TicketEntry, address string) string {
 		email = "the email from " + entries[last].Email
 	}
 
-	shared := func(e *TicketEntry) bool { return e.KnownTo(address) && e.KnownTo(t.Email) }
+	shared := func(e *TicketEntry) bool { return e.HasSenderOrRecipient(address) && e.HasSenderOrRecipient(t.Email) }
 	switch named := shared(entries[last]); {
 	case named && entries[last].Auth != AuthPass:
 		return "copied on an unverified email"
@@ -154,8 +154,10 @@ func (x ReplyRecipients) Overlooked() (addresses []string) {
 	return addresses
 }
 
-// InDoubt reports whether the reply could be meant for someone other than its recipients.
-func (x ReplyRecipients) InDoubt() bool { return x.ThirdPartyMessage != nil || len(x.Overlooked()) > 0 }
+// IsAmbiguous reports whether the reply could be meant for someone other than its recipients.
+func (x ReplyRecipients) IsAmbiguous() bool {
+	return x.ThirdPartyMessage != nil || len(x.Overlooked()) > 0
+}
 
 // LeftOut returns the unticked participants who do not get the reply, each with the reason, if any.
 func (x ReplyRecipients) LeftOut() (labels []string) {
@@ -186,10 +188,10 @@ func (p ReplyPerson) Warning() string {
 	return ""
 }
 
-// UntickedOnceAdmitted reports whether the sender of a held email will get replies only if staff
+// WouldJoinAsOptionalRecipient reports whether the sender of a held email will get replies only if staff
 // select them.
-func (r Reader) UntickedOnceAdmitted(e *TicketEntry) bool {
+func (r Reader) WouldJoinAsOptionalRecipient(e *TicketEntry) bool {
 	t := loadOr(r.src, &Ticket{Number: e.Ticket})
 	staysUnticked := t.Parent == 0 && isUnticked([]*Ticket{t}, e.Email)
-	return staysUnticked || e.JoinsUnticked()
+	return staysUnticked || e.JoinsAsOptionalRecipient()
 }

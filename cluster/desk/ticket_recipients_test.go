@@ -107,7 +107,7 @@ func (o *recipientSim) text(door string, named []string) string {
 }
 
 func (o *recipientSim) defaults(n uint64) (to []string) {
-	o.view(ana, func(r desk.Reader) { to = r.AnswerGoesTo(must1(r.Ticket(n))) })
+	o.view(ana, func(r desk.Reader) { to = r.DefaultReplyRecipients(must1(r.Ticket(n))) })
 	return to
 }
 
@@ -175,7 +175,7 @@ func (o *recipientSim) xmppClient(n uint64) func() {
 		}
 
 		if _, ok := o.try(lena, &desk.SendDraft{Ticket: n}); !ok && len(o.defaults(n)) > 0 { // a group is chosen on the page
-			o.view(lena, func(r desk.Reader) { o.named[text] = r.DraftGoesTo(must1(r.Ticket(n)), d) })
+			o.view(lena, func(r desk.Reader) { o.named[text] = r.DraftRecipients(must1(r.Ticket(n)), d) })
 			o.try(lena, &desk.MarkTicketRead{Ticket: n, Named: o.named[text], Draft: d.Version})
 
 			send := &desk.SendDraft{Ticket: n}
@@ -220,7 +220,7 @@ func (o *recipientSim) resend(n uint64) func() {
 	answer := o.do(ana, &desk.ReplyTicket{Ticket: n, Text: "stopped", State: desk.TicketPending})
 	o.do(node, &desk.FailComposition{Ticket: answer.Ticket, Entry: answer.Entry})
 	x := &desk.ResendEntry{Ticket: answer.Ticket, Entry: answer.Entry}
-	o.view(ana, func(r desk.Reader) { x.To = must1(r.ResendGoesTo(must1(r.Entry(x.Ticket, x.Entry)))) })
+	o.view(ana, func(r desk.Reader) { x.To = must1(r.ResendRecipients(must1(r.Entry(x.Ticket, x.Entry)))) })
 
 	return func() {
 		if _, ok := o.try(ana, x); ok {

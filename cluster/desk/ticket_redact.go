@@ -256,7 +256,7 @@ func (s *state) redactMessage(e *TicketEntry) error {
 		c.Text = redactedMask
 		c.Trimmed = ""
 		c.QuoteMasked = false
-		c.Answers = AnswerSpan{}
+		c.Answers = PreChatSpan{}
 		c.Truncated = false
 		c.Files = nil
 		c.Saved = nil

@@ -45,7 +45,7 @@ func TestTicketRedactionReachesCopies(t *testing.T) {
 func TestTicketRedactionReachesItsChat(t *testing.T) {
 	s := newShift(t)
 	chat := s.claimNewChat(miaAddress)
-	s.postLine(ana, chat, "Your password is swordfish.")
+	s.postChatMessage(ana, chat, "Your password is swordfish.")
 	ticket := s.ticketNumber(s.do(ana, &desk.OpenTicket{Chat: chat}).Ticket)
 	s.forwardAll(ticket.Number)
 

@@ -84,6 +84,6 @@ func (s *state) snoozeDue(name string) Result {
 	t.Unread++
 	s.setRestingState(t, TicketOpen)
 	s.addEntry(t, TicketEntry{Kind: EntrySystem, From: FromSystem, By: by, What: "back"})
-	s.notifyAssignee(t, StaffBack, 0)
+	s.notifyAssignee(t, StaffSnoozeEnded, 0)
 	return s.saveTicket(t, ValueBack, "")
 }

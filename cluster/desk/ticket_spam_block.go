@@ -240,9 +240,9 @@ func (r Reader) SpamSender(t *Ticket) string {
 	return ""
 }
 
-// FormBlock returns the address whose form posts are filed in a spam ticket, and until when. The
+// BlockedFormSender returns the address whose form posts are filed in a spam ticket, and until when. The
 // address is "" if there is none.
-func (r Reader) FormBlock(t *Ticket, now Time) (address string, until Time) {
+func (r Reader) BlockedFormSender(t *Ticket, now Time) (address string, until Time) {
 	if m := blockFiledIn(r.src, t); m != nil && m.Form && m.ends() > now && sameAddress(t.Email, m.Email) {
 		return m.Email, m.ends()
 	}

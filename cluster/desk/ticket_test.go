@@ -290,7 +290,7 @@ func TestOutgoingMailWaitsForItsTime(t *testing.T) {
 	})
 }
 
-// After Tidy, any email is accepted and fits into a command, whatever its sender put in it.
+// After Sanitize, any email is accepted and fits into a command, whatever its sender put in it.
 func TestTidyMailsAreAccepted(t *testing.T) {
 	testenv.SkipIfShort(t)
 	s := newTestStore(t)
@@ -320,7 +320,7 @@ func TestTidyMailsAreAccepted(t *testing.T) {
 		x.Problems = append(x.Problems, long)
 	}
 
-	x.Tidy()
+	x.Sanitize()
 	if n := len(desk.EncodeEnvelope(nil, desk.Envelope{Request: desk.Request{Actor: node, Command: x}})); n > desk.MaxCommand {
 		t.Errorf("%d bytes, at most %d fit", n, desk.MaxCommand)
 	}
@@ -359,7 +359,7 @@ func FuzzTidy(f *testing.F) {
 			Problems:   []string{text},
 		}
 
-		x.Tidy()
+		x.Sanitize()
 		s.do(node, x)
 	})
 }
@@ -627,7 +627,7 @@ func TestRetentionMasksTicket(t *testing.T) {
 
 func TestTidyReportsUnlistedAttachments(t *testing.T) {
 	x := desk.IngestMail{Files: make([]desk.MailFile, 61)}
-	x.Tidy()
+	x.Sanitize()
 	if len(x.Files) != 60 || !slices.Contains(x.Problems, "attachments") {
 		t.Errorf("got %d files and problems %q, want 60 and a note about attachments", len(x.Files), x.Problems)
 	}

@@ -14,7 +14,7 @@ type ticketValues struct {
 	AnsweredAt Time
 	Unread     uint64
 	Waits      uint64 // how many participants are waiting; only compared, never restored
-	ReadMarks  []ReadMark
+	ReadMarks  []TicketReadMarker
 
 	Requester requesterValues
 	Others    []OtherAddress
@@ -149,7 +149,7 @@ func (v *ticketValues) revertAddresses(effect sendEffect, later []*TicketEntry) 
 	before, after := effect.Before, effect.After
 	usedBy := func(from From, address string) bool {
 		return slices.ContainsFunc(later, func(e *TicketEntry) bool {
-			return e.Ticket == effect.Number && e.From == from && e.KnownTo(address)
+			return e.Ticket == effect.Number && e.From == from && e.HasSenderOrRecipient(address)
 		})
 	}
 

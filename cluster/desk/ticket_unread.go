@@ -9,8 +9,8 @@ func (t *Ticket) unreadEntry() key {
 	return key("").word(t.Assignee).word(t.Queue()).num(t.Number)
 }
 
-// ReadMark records how many of a ticket's unread entries an account has seen.
-type ReadMark struct {
+// TicketReadMarker records how many of a ticket's unread entries an account has seen.
+type TicketReadMarker struct {
 	Account string `departure:"history"`
 	Unread  uint64 // Ticket.Unread at the time of reading
 }
@@ -31,8 +31,8 @@ func (t *Ticket) markRead(account string) { t.markReadUpTo(account, t.Unread) }
 
 // markReadUpTo marks the first count unread messages as read for one account.
 func (t *Ticket) markReadUpTo(account string, count uint64) {
-	t.ReadMarks = slices.DeleteFunc(slices.Clone(t.ReadMarks), func(mark ReadMark) bool { return mark.Account == account })
-	t.ReadMarks = append(t.ReadMarks, ReadMark{account, count})
+	t.ReadMarks = slices.DeleteFunc(slices.Clone(t.ReadMarks), func(mark TicketReadMarker) bool { return mark.Account == account })
+	t.ReadMarks = append(t.ReadMarks, TicketReadMarker{account, count})
 }
 
 // markAnswered marks the ticket as read for all staff.

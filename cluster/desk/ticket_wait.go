@@ -361,8 +361,8 @@ func (s *state) updateState(t *Ticket) Result {
 	return s.emitTicket(t, Event{Kind: TicketChanged, Staff: s.staffActor(), Value: ValueState, To: string(to)})
 }
 
-// Waits lists the waits of a ticket and those merged into it, with Ticket and Email filled in.
-func (r Reader) Waits(t *Ticket) (out []ReplyWait) {
+// ReplyWaits lists the waits of a ticket and those merged into it, with Ticket and Email filled in.
+func (r Reader) ReplyWaits(t *Ticket) (out []ReplyWait) {
 	for _, part := range withMerged(r.src, t) {
 		for _, w := range part.Waiting {
 			w.Ticket = part.Number

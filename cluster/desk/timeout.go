@@ -25,10 +25,10 @@ const (
 	TimeoutRering                        // operator disconnected → the chat rings again
 	TimeoutTransfer                      // lifetime of a transfer offer
 	TimeoutNodeDown                      // node unresponsive → marked down
-	TimeoutList                          // how long a numbered list accepts a choice
+	TimeoutNumberedList                  // how long a numbered list accepts a choice
 	TimeoutInvite                        // lifetime of an invitation
 	TimeoutAutoAway                      // away without a status text still counts as available
-	TimeoutHeld                          // lifetime of a HeldText
+	TimeoutHeldText                      // lifetime of a HeldText
 	TimeoutReopen                        // a patron's message reopens a chat that staff closed
 	TimeoutSilentNotify                  // patron silent → the owner is notified
 	TimeoutSilentWarn                    // patron silent → the widget asks if they are there
@@ -65,10 +65,10 @@ func Timeouts() []TimeoutInfo {
 		{TimeoutRering, "operator_rering", 180 * time.Second},
 		{TimeoutTransfer, "transfer", 60 * time.Second},
 		{TimeoutNodeDown, "node_down", 3 * time.Second},
-		{TimeoutList, "list", 10 * time.Minute},
+		{TimeoutNumberedList, "list", 10 * time.Minute},
 		{TimeoutInvite, "invite", 7 * 24 * time.Hour},
 		{TimeoutAutoAway, "auto_away", 30 * time.Minute},
-		{TimeoutHeld, "held", 10 * time.Minute},
+		{TimeoutHeldText, "held", 10 * time.Minute},
 		{TimeoutReopen, "reopen", 2 * time.Minute},
 		{TimeoutAddress, "ticket_address", 30 * time.Minute},
 		{TimeoutMailHold, "mail_hold", 60 * time.Second},

@@ -17,17 +17,17 @@ const (
 	TimerAddress    TimerKind = "address"  // give up waiting for an address for the chat's ticket
 	TimerAnswer     TimerKind = "answer"   // email unread replies to a patron who has left
 
-	TimerRingAck    TimerKind = "ring-ack"    // check whether a ring was received
-	TimerSilent     TimerKind = "silent"      // next stage of the patron's silence
-	TimerPromise    TimerKind = "promise"     // a promised wait is over
-	TimerPurge      TimerKind = "purge"       // delete the messages of a chat that mustn't be stored
-	TimerWrapUp     TimerKind = "wrap-up"     // stop waiting for the owner to wrap up a chat
-	TimerDuty       TimerKind = "duty"        // a duty state may change; Name = account
-	TimerAbsent     TimerKind = "absent"      // on-duty staff did not reconnect in time; Name = account
-	TimerWake       TimerKind = "wake"        // a sleeping device must have woken for a ring; Name = account
-	TimerMissedList TimerKind = "missed-list" // repeat the reminder of missed chats; Name = account
-	TimerRota       TimerKind = "rota"        // the first shift of a department's rota begins; Name = department
-	TimerOutage     TimerKind = "outage"      // an outage notice ends; Name = department
+	TimerRingAck        TimerKind = "ring-ack"    // check whether a ring was received
+	TimerSilent         TimerKind = "silent"      // next stage of the patron's silence
+	TimerPromise        TimerKind = "promise"     // a promised wait is over
+	TimerPurge          TimerKind = "purge"       // delete the messages of a chat that mustn't be stored
+	TimerWrapUp         TimerKind = "wrap-up"     // stop waiting for the owner to wrap up a chat
+	TimerDuty           TimerKind = "duty"        // a duty state may change; Name = account
+	TimerStaffReconnect TimerKind = "absent"      // on-duty staff did not reconnect in time; Name = account
+	TimerDeviceWake     TimerKind = "wake"        // a sleeping device must have woken for a ring; Name = account
+	TimerMissedList     TimerKind = "missed-list" // repeat the reminder of missed chats; Name = account
+	TimerRota           TimerKind = "rota"        // the first shift of a department's rota begins; Name = department
+	TimerOutage         TimerKind = "outage"      // an outage notice ends; Name = department
 
 	TimerStaffNoticeEnd TimerKind = "staff-notice-end" // a notice for staff ends; Name = department
 
@@ -100,10 +100,10 @@ func (x *FireTimer) apply(s *state) (Result, error) {
 	case TimerDuty:
 		defer s.updateUnattended() // one of their departments may have closed, and not the other
 		return s.dutyDue(timer.Name, timer.At), nil
-	case TimerAbsent:
+	case TimerStaffReconnect:
 		s.updateUnattended()
 		return Result{}, nil
-	case TimerWake:
+	case TimerDeviceWake:
 		return s.wakeDue(timer.Name), nil
 	case TimerMissedList:
 		return s.missedListDue(timer.Name), nil

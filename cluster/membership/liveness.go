@@ -265,7 +265,7 @@ func (m *Members) proposeUp(incarnation string) bool {
 			err = m.node.WaitApplied(ctx, result.Seq)
 		case consensus.HasCode(err, desk.Internal): // stale sessions are better than a node that never serves
 			err = m.node.Sync(ctx)
-		case !desk.Undecided(err):
+		case !desk.IsOutcomeUnknown(err):
 			m.log.Warn("internal command rejected", "command", "NodeUp", "err", err)
 		}
 

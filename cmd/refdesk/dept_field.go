@@ -51,9 +51,9 @@ func deptField(ctx context.Context, in *invocation) error {
 		return err
 	})
 	f.Func("holds-name", "whether retention masks the value as a person's name; `CHOICE` is yes, no or auto", func(s string) error {
-		c.HoldsName = new(desk.NameChoice(strings.ToLower(s)))
+		c.HoldsName = new(desk.PersonNameFlag(strings.ToLower(s)))
 		if *c.HoldsName == "auto" {
-			*c.HoldsName = desk.NameByLabel
+			*c.HoldsName = desk.PersonNameByLabel
 		}
 		return nil
 	})

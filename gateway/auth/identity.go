@@ -86,7 +86,7 @@ func (i Identities) recordConflict(ctx context.Context, cmd *desk.AdmitIdentity)
 		// Every sync finds a directory's conflicts again, so skip those that are unchanged.
 		return slices.DeleteFunc(r.ConflictsToRecord(cmd), func(n desk.UsernameConflict) bool {
 			return desk.IsDirectory(n.Issuer) && slices.ContainsFunc(r.UsernameConflicts(n.Account), func(o *desk.UsernameConflict) bool {
-				return *o == n || (o.Subject == n.Subject && !o.Waits())
+				return *o == n || (o.Subject == n.Subject && !o.AwaitsLink())
 			})
 		})
 	})

@@ -164,7 +164,7 @@ func (s *Service) TwoFactor(
 	if err != nil || f == nil {
 		return &Failure{Condition: TemporaryFailure, Err: errors.Join(err, errors.New("no second factor"))}
 	}
-	if wanted == desk.OneUncounted {
+	if wanted == desk.OneCodeUncounted {
 		return s.legacyTwoFactor(ctx, store, f, codes, from, now)
 	}
 
@@ -194,7 +194,7 @@ func (s *Service) legacyTwoFactor(
 	}
 	defer try.end()
 
-	valid, err := s.useCodes(ctx, store, f, desk.OneUncounted, codes, false, now)
+	valid, err := s.useCodes(ctx, store, f, desk.OneCodeUncounted, codes, false, now)
 	switch {
 	case err != nil:
 		return &Failure{Condition: TemporaryFailure, Err: err}

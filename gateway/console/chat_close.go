@@ -76,7 +76,7 @@ func closeChat(cc *commandContext, inv invocation, target *taggable) Response {
 		response.Text = fmt.Sprintf("The patron never got a reply, so chat %d is now a missed chat.", inv.chat)
 	case chat.List() == desk.Missed:
 		response.Text += " The patron hasn't had an answer, so it is listed under Missed chats."
-	case chat.FollowUp == desk.InTicket:
+	case chat.FollowUp == desk.WaitInTicket:
 		response.Text += " The patron's last message still needs a reply in the ticket."
 	}
 

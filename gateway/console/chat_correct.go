@@ -204,7 +204,7 @@ func (cc *commandContext) rejectUnknownMessage(marker string) Response {
 
 // emailedWarning returns a warning if l has been emailed, and otherwise "".
 func (cc *commandContext) emailedWarning(m *desk.ChatMessage) string {
-	mailedTo := find(cc, func(r desk.Reader) (map[uint64][]string, error) { return r.MailedTo(m.Chat) })
+	mailedTo := find(cc, func(r desk.Reader) (map[uint64][]string, error) { return r.EmailedRecipients(m.Chat) })
 	if to := mailedTo[m.Number]; len(to) > 0 {
 		return alreadyEmailedText(to)
 	}

@@ -115,7 +115,7 @@ func (cc *commandContext) answerMistypedSend(p parsedInput) (a Response, handled
 
 // displaceHeld numbers the sender's current held text in a chat.
 func (cc *commandContext) displaceHeld(chat uint64) {
-	result, _ := cc.propose(&desk.DisplaceHeld{Chat: chat}, desk.IdempotencyKey{})
+	result, _ := cc.propose(&desk.SetAsideHeldText{Chat: chat}, desk.IdempotencyKey{})
 	cc.waitApplied(result)
 }
 
@@ -141,7 +141,7 @@ func (cc *commandContext) dropRetypedHeld(p parsedInput, a Response) {
 		return sameArguments(t.Text, p) && cc.grammar.suspectedCommand(cc.disambiguate(cc.grammar.parse(t.Text, false, false))) == p.cmd
 	})
 	if held != nil {
-		result, _ := cc.propose(&desk.DropHeld{Chat: a.Chat, N: held.N}, desk.IdempotencyKey{})
+		result, _ := cc.propose(&desk.DiscardHeldText{Chat: a.Chat, N: held.N}, desk.IdempotencyKey{})
 		cc.waitApplied(result)
 	}
 }

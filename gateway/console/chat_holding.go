@@ -31,7 +31,7 @@ func (cc *commandContext) isHolding(number uint64, text string) bool {
 	cc.view(func(r desk.Reader) (err error) {
 		chat, err = r.Chat(number)
 		if err == nil {
-			replies, err = r.HoldingCandidates(number)
+			replies, err = r.HoldingReplyCandidates(number)
 		}
 		if err == nil {
 			patron, err = triage.ReadPatron(r, chat)

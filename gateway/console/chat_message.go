@@ -245,11 +245,11 @@ func sendHeld(cc *commandContext, inv invocation) Response {
 	return response
 }
 
-// sendHeldCommand returns the command that sends the held text. SendHeld clears the held text, but
+// sendHeldCommand returns the command that sends the held text. SendHeldText clears the held text, but
 // PostFile, which is needed for an attachment, does not. sent therefore reports whether that
 // attachment is already in the chat.
 func (cc *commandContext) sendHeldCommand(chat, n uint64, held *desk.HeldText) (x desk.Command, sent bool) {
-	x = &desk.SendHeld{Chat: chat, N: n, Holding: held != nil && cc.isHolding(chat, held.Text)}
+	x = &desk.SendHeldText{Chat: chat, N: n, Holding: held != nil && cc.isHolding(chat, held.Text)}
 	if held == nil {
 		return x, false
 	}
@@ -260,8 +260,8 @@ func (cc *commandContext) sendHeldCommand(chat, n uint64, held *desk.HeldText) (
 	}
 
 	cc.view(func(r desk.Reader) error {
-		if cc.now.Sub(held.At) > r.Timeout(desk.TimeoutHeld) {
-			return nil // expired; the desk will refuse SendHeld
+		if cc.now.Sub(held.At) > r.Timeout(desk.TimeoutHeldText) {
+			return nil // expired; the desk will refuse SendHeldText
 		}
 
 		post := cc.postCommand(chat, held.Text).(*desk.PostFile)

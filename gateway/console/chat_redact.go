@@ -158,7 +158,7 @@ func redactChat(cc *commandContext, inv invocation) Response {
 // warnIfEmailed calls change, and adds a warning to its answer if it altered a message that had
 // already been emailed.
 func (cc *commandContext) warnIfEmailed(chat uint64, change func() Response) Response {
-	to := find(cc, func(r desk.Reader) (map[uint64][]string, error) { return r.MailedTo(chat) })
+	to := find(cc, func(r desk.Reader) (map[uint64][]string, error) { return r.EmailedRecipients(chat) })
 	if len(to) == 0 {
 		return change()
 	}
@@ -262,7 +262,7 @@ func removableMessages(r desk.Reader, chat *desk.Chat, messages []*desk.ChatMess
 		if m.Kind == desk.NoteMessage {
 			whose = "Note by " + inline(PublicNames(r)(m.By), 40)
 		}
-		if r.Removable(m) {
+		if r.IsRemovableMessage(m) {
 			out = append(out, messageOption(whose, m, now, describe))
 		}
 	}

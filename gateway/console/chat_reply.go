@@ -159,7 +159,7 @@ func (cc *commandContext) withQuotation(text, id string) string {
 	if target == nil || target == latest || target.From != desk.FromPatron || target.Removed() {
 		return text
 	}
-	if quoted := target.Quotation() + text; tooLongReason(quoted) == "" {
+	if quoted := target.QuotePrefix() + text; tooLongReason(quoted) == "" {
 		return quoted
 	}
 	return text

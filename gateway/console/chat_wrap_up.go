@@ -16,12 +16,12 @@ func mustWrapUp(chat *desk.Chat, me string) bool { return chat.NeedsWrapUp() && 
 // isUndecided is like mustWrapUp, but excludes chats from before feature level 7, which only lack a
 // tag.
 func isUndecided(chat *desk.Chat, me string) bool {
-	return mustWrapUp(chat, me) && chat.FollowUp == desk.InWrapUp
+	return mustWrapUp(chat, me) && chat.FollowUp == desk.WaitInWrapUp
 }
 
 // canFollowUp also accepts an open chat without its patron, which !followup ends.
 func canFollowUp(chat *desk.Chat, me string) bool {
-	return isUndecided(chat, me) || (chat.Deserted() && chat.Owner == me)
+	return isUndecided(chat, me) || (chat.ClaimedWithoutPatron() && chat.Owner == me)
 }
 
 func canClose(chat *desk.Chat, me string) bool { return isOwner(chat, me) || isUndecided(chat, me) }
@@ -50,7 +50,7 @@ func listWrapUps(cc *commandContext, _ invocation) Response {
 	lines := get(cc, func(r desk.Reader) (lines []string) {
 		for _, chat := range chats[:min(len(chats), maxChats)] {
 			line := s.chatLine(chat)
-			if question := r.Question(chat); question != nil {
+			if question := r.WaitingQuestion(chat); question != nil {
 				line += ": " + quoted(question.Body(), 100)
 			}
 			lines = append(lines, line)
@@ -66,7 +66,7 @@ func listWrapUps(cc *commandContext, _ invocation) Response {
 // wrapUpSteps returns the commands that settle a chat to wrap up.
 func (cc *commandContext) wrapUpSteps(chat *desk.Chat) []NextStep {
 	n := chat.Number
-	if chat.FollowUp != desk.InWrapUp {
+	if chat.FollowUp != desk.WaitInWrapUp {
 		return []NextStep{cc.formStep(fmt.Sprintf("Tag chat %d", n), "tag", n, "TAG")}
 	}
 	return []NextStep{

@@ -348,7 +348,7 @@ func (cc *commandContext) replyToOffer(s *snapshot, o *desk.ShiftOffer, word str
 		"no":       s.publicName(o.Give.Staff) + " has been told that you declined.",
 		"withdraw": fmt.Sprintf("%s no longer needs to answer. The shift stays yours.", s.publicName(o.To)),
 	}[word]
-	return cc.changeRota(s, &desk.AnswerShift{Department: o.Department, Give: o.Give, Take: word == "yes"}, text)
+	return cc.changeRota(s, &desk.AnswerShiftOffer{Department: o.Department, Give: o.Give, Take: word == "yes"}, text)
 }
 
 // changeRota proposes a rota command and answers with text, or with the reason for a refusal.

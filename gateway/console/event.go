@@ -98,9 +98,9 @@ var eventTexts = map[desk.EventKind]func(eventView) string{
 	),
 	desk.ChatTransferred: textIf("$staff has transferred chat $chat to $goal.", eventView.byOther),
 	desk.ChatMissed: firstText(
-		textIf("The patron in chat $chat has found the answer in the FAQs.", followUpIn(desk.Nowhere)),
+		textIf("The patron in chat $chat has found the answer in the FAQs.", followUpIn(desk.WaitNowhere)),
 		textIf("Chat $chat was missed. Its ticket needs a reply.",
-			not(eventView.byMe), followUpIn(desk.InTicket)),
+			not(eventView.byMe), followUpIn(desk.WaitInTicket)),
 		textIf("$staff has closed chat $chat without an answer. It is now a missed chat.",
 			eventView.byOther, eventView.byStaff),
 		textWithHintIf("Chat $chat was missed.", "\nFollow it up: !missed",
@@ -109,7 +109,7 @@ var eventTexts = map[desk.EventKind]func(eventView) string{
 	),
 	desk.ChatClosed: firstText(
 		textIf("Chat $chat ended before the patron got an answer, so it is listed under Missed chats.",
-			eventView.byOther, followUpIn(desk.InMissed)),
+			eventView.byOther, followUpIn(desk.WaitInMissedList)),
 		textWithHintIf("Chat $chat ended before you closed it, so it is yours to wrap up.",
 			"\nSee the question: !wrapup\nMark it as answered, at the bot: !close $chat TAG\nFollow it up: !followup $chat",
 			eventView.byOther, eventView.undecided),
@@ -127,10 +127,10 @@ var eventTexts = map[desk.EventKind]func(eventView) string{
 		textIf("Chat $chat is closed.", eventView.byOther),
 	),
 	desk.WrapUpChanged: textIf("Chat $chat was not wrapped up, so it is now listed under Missed chats.",
-		eventView.inChat, not(eventView.byStaff), hasValue(string(desk.InMissed))),
+		eventView.inChat, not(eventView.byStaff), hasValue(string(desk.WaitInMissedList))),
 	desk.BanSettled: firstText(
 		textIf("The ban from chat $chat applies at $library to the patron's browser and IP address. It also blocks anyone who shares that address.",
-			hasValue(desk.BanReachesAddress)),
+			hasValue(desk.BanScopeIPAddress)),
 		textIf("The ban from chat $chat applies at $library to the patron's browser only, because many people share their network."),
 	),
 	desk.ChatReopened: firstText(

@@ -210,7 +210,7 @@ func ReconnectText(r desk.Reader, me string, e desk.Event) (string, error) {
 	if err != nil || chat.State != desk.Claimed {
 		return "", err
 	}
-	if e.Kind == desk.ComponentLinkRestored && r.ComponentLinkBrokeAgain(e) {
+	if e.Kind == desk.ComponentLinkRestored && r.IsLinkRestoreSuperseded(e) {
 		return "", nil
 	}
 

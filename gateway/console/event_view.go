@@ -99,7 +99,7 @@ func (v eventView) variable(name string) string {
 			return ", by SMS"
 		}
 	case "recipients":
-		return formatMergedRecipients(v.r.AnswerGoesTo(v.ticket), v.r.Correspondents(v.ticket))
+		return formatMergedRecipients(v.r.DefaultReplyRecipients(v.ticket), v.r.Correspondents(v.ticket))
 	case "queue": // the ticket's department, if it is worth naming
 		if label := departmentLabel(v.r, v.me, v.ticket.Department); label != "" {
 			return " (" + label + ")"

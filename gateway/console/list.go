@@ -105,7 +105,7 @@ func (cc *commandContext) currentList() *numberedList {
 
 // hasExpired reports whether a list or an offer that was made at a time is too old to use.
 func (cc *commandContext) hasExpired(made desk.Time) bool {
-	return cc.now.Sub(made) > get(cc, func(r desk.Reader) time.Duration { return r.Timeout(desk.TimeoutList) })
+	return cc.now.Sub(made) > get(cc, func(r desk.Reader) time.Duration { return r.Timeout(desk.TimeoutNumberedList) })
 }
 
 // listWithEntry returns the current list if it has the given kind and at least n entries, or else

@@ -139,7 +139,7 @@ func (c *Console) LookUp(
 // listPatrons lists lookup results. Picking one sets the patron's email address, except in a missed
 // chat, where the patron can't confirm it.
 func (cc *commandContext) listPatrons(inv invocation, chat *desk.Chat, found []desk.Patron, total int) Response {
-	missed := chat != nil && (chat.Unreached() || chat.FollowUp == desk.InTicket)
+	missed := chat != nil && (chat.MissedAndNotBack() || chat.FollowUp == desk.WaitInTicket)
 	hasEmail := missed && chat.Email != ""
 	l := &numberedList{kind: patronList, target: inv.number()}
 
@@ -268,7 +268,7 @@ func (cc *commandContext) writeToPatron(inv invocation, n int, text string) Resp
 	result, err := cc.ticketOps().ContactPatron(cc.ctx, ticketops.PatronContact{Chat: inv.chat, Name: e.args, Email: e.value, Text: text})
 
 	chat, _ := cc.chat(inv.chat)
-	waitsInTicket := chat != nil && chat.FollowUp == desk.InTicket
+	waitsInTicket := chat != nil && chat.FollowUp == desk.WaitInTicket
 
 	response, ok := cc.outcome(inv, result, err, notSent)
 	switch refused := response.Refused; {

@@ -22,7 +22,7 @@ func promiseWait(cc *commandContext, inv invocation) Response {
 	chat, _ := cc.chat(inv.chat)
 	isTarget := chat != nil && inv.cmd.appliesToChat(chat, cc.me())
 	switch {
-	case !ok && cc.atBot() && !isTarget && inv.chat <= desk.MaxPromise: // the minutes were taken for the chat's number
+	case !ok && cc.atBot() && !isTarget && inv.chat <= desk.MaxPromiseMinutes: // the minutes were taken for the chat's number
 		return cc.askForNumberFirst(invocation{cmd: inv.cmd, args: fmt.Sprint(inv.chat)})
 	case !ok:
 		return cc.refusef(notSent, "the number of minutes is missing.").
@@ -217,7 +217,7 @@ func setScale(cc *commandContext, inv invocation) Response {
 	n, ok := parseNumber(inv.args)
 	if !ok || n > 6 {
 		return cc.refusef("Not set", "the READ scale goes from 1 to 6. The levels are %s.",
-			wording.List(mapSlice(desk.ReadScale().Choices, desk.ReadScale().OptionLabel))).
+			wording.List(mapSlice(desk.ReadScalePreset().Choices, desk.ReadScalePreset().OptionLabel))).
 			withSteps(cc.formStep("Set it", "scale", inv.number(), "LEVEL"))
 	}
 
@@ -234,7 +234,7 @@ func setScale(cc *commandContext, inv invocation) Response {
 
 // scaleFields offers the levels under the names that the department gives them, if it is known.
 func scaleFields(s *formView) []Field {
-	levels := fieldOptions(desk.ReadScale())
+	levels := fieldOptions(desk.ReadScalePreset())
 	if f := s.formDepartment().ReadScaleField(); f != nil {
 		for i := range levels {
 			levels[i].Label = cmp.Or(f.OptionLabel(f.ReadOption(uint8(i+1))), levels[i].Label)

@@ -25,7 +25,7 @@ func listQueue(cc *commandContext, _ invocation) Response {
 		for _, chat := range found[:min(len(found), maxChats)] {
 			row := s.rowOf(chat, wording.ShortDuration(s.now.Sub(chat.Since)))
 			row.entry.command = "claim"
-			if m := r.Question(chat); m != nil && m.Kind == desk.TextMessage {
+			if m := r.WaitingQuestion(chat); m != nil && m.Kind == desk.TextMessage {
 				row.question = m.Body()
 			}
 			rows = append(rows, row)
@@ -121,7 +121,7 @@ func listMine(cc *commandContext, _ invocation) Response {
 func (cc *commandContext) patronAbsence(chat *desk.Chat) string {
 	grace := get(cc, func(r desk.Reader) time.Duration { return r.Timeout(desk.TimeoutPatronGone) })
 	disconnected := len(chat.Attached) == 0 && !chat.Practice() && cc.now.Sub(max(chat.Detached, chat.Opened)) >= grace
-	endedIt := chat.Left() && (chat.State != desk.Claimed || chat.Deserted()) // staff may have reopened it
+	endedIt := chat.Left() && (chat.State != desk.Claimed || chat.ClaimedWithoutPatron()) // staff may have reopened it
 	if disconnected || endedIt {
 		return "has left"
 	}

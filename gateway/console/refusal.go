@@ -128,7 +128,7 @@ func (a attempt) reason(r desk.Reader, err *desk.Error, now desk.Time) (why stri
 
 // templateVars returns the variables for wording.Refusal.
 func (a attempt) templateVars(r desk.Reader, err *desk.Error, who string) map[string]string {
-	v := map[string]string{"tags": strconv.Itoa(desk.MaxTags), "minutes": strconv.Itoa(desk.MaxPromise)}
+	v := map[string]string{"tags": strconv.Itoa(desk.MaxTags), "minutes": strconv.Itoa(desk.MaxPromiseMinutes)}
 	for name, n := range map[string]uint64{"chat": a.chat, "ticket": a.ticket, "number": a.chat + a.ticket} {
 		if n != 0 {
 			v[name] = strconv.FormatUint(n, 10)

@@ -147,7 +147,7 @@ func (s *snapshot) readPlace(r desk.Reader) error {
 		s.ticket, err = r.Ticket(s.place.Ticket)
 	case s.place.Chat != 0:
 		s.chat, err = r.Chat(s.place.Chat)
-		if held, err := r.HeldText(s.place.Chat); err == nil && s.now.Sub(held.At) <= r.Timeout(desk.TimeoutHeld) {
+		if held, err := r.HeldText(s.place.Chat); err == nil && s.now.Sub(held.At) <= r.Timeout(desk.TimeoutHeldText) {
 			s.held = held
 		}
 	}
@@ -271,7 +271,7 @@ func (s *snapshot) chatStatus(chat *desk.Chat) string {
 	case desk.Ticketed:
 		return "continued as a ticket"
 	case desk.Dismissed:
-		if chat.FollowUp == desk.Nowhere {
+		if chat.FollowUp == desk.WaitNowhere {
 			return "the patron found the answer in the FAQs"
 		}
 		return fmt.Sprintf("dismissed %s by %s", wording.Ago(s.now, chat.ClosedAt), s.nameOrYou(chat.ClosedBy))

@@ -303,7 +303,7 @@ func (sr *scriptRunner) runLine(line string) {
 		if reach.By == "" {
 			sr.s.mustDo(staff(m[3]), &desk.RingReceived{Chat: chat, Session: sr.s.session(m[3])})
 		} else {
-			sr.s.mustDo(desk.NodeActor("n0"), &desk.ReportHelp{Chat: chat, Recipient: reach})
+			sr.s.mustDo(desk.NodeActor("n0"), &desk.ReportHelpCall{Chat: chat, Recipient: reach})
 		}
 	} else if m := mergeLine.FindStringSubmatch(line); m != nil {
 		sr.s.mustDo(staff(m[1]), &desk.MergeTickets{Ticket: parsePlace(m[2]).Chat, Into: parsePlace(m[3]).Chat})

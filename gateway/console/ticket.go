@@ -279,7 +279,7 @@ func createTicket(cc *commandContext, inv invocation) Response {
 		response.Text = fmt.Sprintf("You have created ticket %d.%s", number, hint)
 	case response.Reply.Value == desk.ResultPending:
 		response.Text = fmt.Sprintf("The patron in chat %d is being asked for an email address. The ticket is created once they give it, even if you close the chat.", inv.chat)
-		if chat, _ := cc.chat(inv.chat); chat != nil && (chat.Left() || (chat.Unreached() && len(chat.Attached) == 0)) {
+		if chat, _ := cc.chat(inv.chat); chat != nil && (chat.Left() || (chat.MissedAndNotBack() && len(chat.Attached) == 0)) {
 			response.Text = fmt.Sprintf("No ticket yet: chat %d has no email address, and the patron has left. "+
 				"It is created once you or they add one.", inv.chat)
 		}

@@ -126,7 +126,7 @@ func (cc *commandContext) unreadQuestions(number uint64) (texts []string, seen d
 		}
 
 		seen = r.Cursor()
-		waits := r.Waits(ticket)
+		waits := r.ReplyWaits(ticket)
 		if len(waits) == 0 || ticket.UnreadFor(cc.me()) == 0 {
 			return nil
 		}

@@ -175,11 +175,11 @@ func (cc *commandContext) retractDraft(ids []string) Response {
 func (cc *commandContext) draftLine(ticket uint64, ids []string) (id string, line int) {
 	ids, _ = cc.originalIDs(ids)
 	_, d := cc.draft(ticket)
-	i := slices.IndexFunc(ids, func(id string) bool { return d != nil && d.LineOf(id) >= 0 })
+	i := slices.IndexFunc(ids, func(id string) bool { return d != nil && d.LineIndex(id) >= 0 })
 	if i < 0 {
 		return "", 0
 	}
-	return ids[i], d.LineOf(ids[i]) + 1
+	return ids[i], d.LineIndex(ids[i]) + 1
 }
 
 func (cc *commandContext) changeDraft(ticket uint64, id, text string) Response {

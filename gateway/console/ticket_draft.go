@@ -264,9 +264,9 @@ func (cc *commandContext) attachmentsText(ticket *desk.Ticket, d *desk.Draft) st
 func (cc *commandContext) draftRecipients(ticket *desk.Ticket) []string {
 	return get(cc, func(r desk.Reader) []string {
 		if d, err := r.Draft(ticket.Number); err == nil {
-			return r.DraftGoesTo(ticket, d)
+			return r.DraftRecipients(ticket, d)
 		}
-		return r.AnswerGoesTo(ticket)
+		return r.DefaultReplyRecipients(ticket)
 	})
 }
 

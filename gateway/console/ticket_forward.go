@@ -243,7 +243,7 @@ func (cc *commandContext) refuseForwardContact(forward *desk.Ticket, address str
 // closeForward discards the sender's draft in a forward that was never sent, and otherwise explains how to
 // abandon it. The desk's own refusal would send the user to close the patron's ticket.
 func (cc *commandContext) closeForward(inv invocation, forward *desk.Ticket, d *desk.Draft) Response {
-	if get(cc, func(r desk.Reader) bool { return r.UnsentCopy(forward, forward.Entries+1) != nil }) {
+	if get(cc, func(r desk.Reader) bool { return r.UnsentForwardEntry(forward, forward.Entries+1) != nil }) {
 		return cc.discardDraft(inv)
 	}
 

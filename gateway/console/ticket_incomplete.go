@@ -28,7 +28,7 @@ func forwardedFiles(r desk.Reader, number uint64) int {
 		return 0
 	}
 
-	if copied := r.UnsentCopy(ticket, ticket.Entries+1); copied != nil {
+	if copied := r.UnsentForwardEntry(ticket, ticket.Entries+1); copied != nil {
 		return len(copied.Copied)
 	}
 	return 0

@@ -34,7 +34,7 @@ func (c *Console) ReadTicketView(r desk.Reader, me string, ticket *desk.Ticket) 
 	v := TicketView{
 		Ticket:    ticket,
 		In:        departmentLabel(r, me, ticket.Department),
-		To:        r.AnswerGoesTo(ticket),
+		To:        r.DefaultReplyRecipients(ticket),
 		People:    r.Correspondents(ticket),
 		Proposals: r.AddressProposals(ticket),
 		Stopped:   func(mail uint64) bool { return wording.WasStopped(r, mail) },
@@ -42,7 +42,7 @@ func (c *Console) ReadTicketView(r desk.Reader, me string, ticket *desk.Ticket) 
 
 	if d, err := r.Draft(ticket.Number); err == nil && d.HasReply() {
 		v.Draft = d
-		if to := r.DraftGoesTo(ticket, d); len(to) > 0 {
+		if to := r.DraftRecipients(ticket, d); len(to) > 0 {
 			v.To = to
 		}
 	}

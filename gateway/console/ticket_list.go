@@ -138,7 +138,7 @@ func (cc *commandContext) ticketEntryLabel(s *snapshot, ticket *desk.Ticket, dep
 	}
 
 	marks = append(marks, drafts, s.ticketMarks(ticket))
-	if get(cc, func(r desk.Reader) bool { return r.FirstFlagged(ticket) != nil }) {
+	if get(cc, func(r desk.Reader) bool { return r.FirstPossibleRepeat(ticket) != nil }) {
 		marks = append(marks, strings.ToLower(wording.MayRepeatRedacted))
 	}
 	return withSubject(joinFields(ticketPatronField(ticket), department), ticket, marks...)

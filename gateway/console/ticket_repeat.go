@@ -98,7 +98,7 @@ func undoneReply(r desk.Reader, chat uint64) *desk.Draft {
 	recent := r.Thread(t, desk.PageRequest{Limit: maxRecentEntries}).Rows
 	replaced := slices.ContainsFunc(recent, func(e *desk.TicketEntry) bool { return e.What == desk.RequesterChanged })
 	corrected := !replaced && len(d.WrittenFor) == 1 && len(d.To) == 0
-	toRequester := desk.SameAddresses(r.DraftGoesTo(t, d), []string{t.Email})
+	toRequester := desk.SameAddresses(r.DraftRecipients(t, d), []string{t.Email})
 
 	for _, e := range recent {
 		forPatron := toRequester || (corrected && !e.Aside && desk.SameAddresses(e.Recipients, d.WrittenFor))

@@ -111,7 +111,7 @@ func describeTicket(cc *commandContext, inv invocation) Response {
 	}
 
 	var next []NextStep
-	if get(cc, func(r desk.Reader) bool { return r.FirstFlagged(ticket) != nil }) {
+	if get(cc, func(r desk.Reader) bool { return r.FirstPossibleRepeat(ticket) != nil }) {
 		out = append(out, "A message may repeat redacted text. Redact what has come back.")
 		next = append(next, cc.step("Then mark it as checked", "checked", ticket.Number))
 	}

@@ -8,8 +8,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// JointEntry names a note or forward that an admin should review, without its text.
-func JointEntry(e desk.JointEntry) string {
+// MergedPatronsEntry names a note or forward that an admin should review, without its text.
+func JointEntry(e desk.MergedPatronsEntry) string {
 	text := "note"
 	if e.Forward != 0 {
 		text = fmt.Sprintf("forward %d", e.Forward)

@@ -32,7 +32,7 @@ func MailProblem(code string) string {
 		return "A picture or other attachment of this text could not be retrieved. Ask the patron to send it again."
 	case "attachments":
 		return "This email has more attachments than are listed here. The original has them all."
-	case desk.ProblemWrongSide:
+	case desk.ProblemPatronRepliedToForward:
 		return "This email replies to a forward, but comes from the patron’s side. The forward’s recipients may have passed it on."
 	case desk.ProblemRecipients:
 		return fmt.Sprintf("Some recipients of this email won’t get your replies, because a ticket keeps only %d "+

@@ -12,7 +12,7 @@ import (
 
 func TestSkippedMailWarnsAfterAMigration(t *testing.T) {
 	one := desk.SkippedMail{Count: 1, Oldest: 2000, Newest: 2000}
-	moved := desk.DoneCheckpoint{Migrated: 1000}
+	moved := desk.DoneFolderCheckpoint{Migrated: 1000}
 	for name, c := range map[string]struct {
 		state desk.MailboxState
 		want  bool

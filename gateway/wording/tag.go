@@ -12,7 +12,7 @@ import (
 func SeparatedTags(separated []desk.FormerTag) string {
 	var sentences []string
 	for _, f := range separated {
-		if f.OnlyRespells() {
+		if f.OnlyChangesCase() {
 			sentences = append(sentences, "“"+f.Was+"” is no longer shown as “"+f.Now+"”.")
 		} else {
 			sentences = append(sentences, "“"+f.Was+"” no longer counts as “"+f.Now+"”, and has its chats, tickets and questions back.")

@@ -36,7 +36,7 @@ func (a action) chatVerbs() verbs {
 		"resend":      &desk.PostChatMessage{Chat: a.n, Kind: desk.TextMessage, Text: a.text, Resend: "hash-of-" + a.text},
 		"note":        &desk.PostChatMessage{Chat: a.n, Kind: desk.NoteMessage, Text: a.text},
 		"hold":        &desk.HoldText{Chat: a.n, Text: a.text, Why: "slip"},
-		"send":        &desk.SendHeld{Chat: a.n},
+		"send":        &desk.SendHeldText{Chat: a.n},
 		"redact":      redact, // CHAT MESSAGE|WORD
 		"still":       &desk.AskStillThere{Chat: a.n},
 		"contact":     &desk.SetContact{Chat: a.n, Email: a.text},

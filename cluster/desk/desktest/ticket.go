@@ -103,7 +103,7 @@ func (a action) nodeVerbs() verbs {
 		"down":   &desk.NodeDown{Node: a.who, Incarnation: a.rest},
 		"expire": &desk.Expire{},
 		// CHAT BY [ACCOUNT]
-		"reached": &desk.ReportHelp{Chat: a.n, Recipient: desk.HelpRecipient{Staff: a.tail, By: a.second}},
+		"reached": &desk.ReportHelpCall{Chat: a.n, Recipient: desk.HelpRecipient{Staff: a.tail, By: a.second}},
 
 		"mail": parseIncomingMail(a.rest),
 		"compose": &desk.ComposeMail{

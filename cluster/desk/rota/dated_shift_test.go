@@ -117,7 +117,7 @@ func TestColleagueTakesOverShift(t *testing.T) {
 		t.Fatalf("offering the shift: %v", e)
 	}
 
-	answer := &desk.AnswerShift{Department: "reference", Give: give, Take: true}
+	answer := &desk.AnswerShiftOffer{Department: "reference", Give: give, Take: true}
 	s.assertRefused(desk.NotFound, "ben", answer)
 	s.assertRefused(desk.NotFound, "ana", answer)
 	if got := s.formatShifts("ana", 1); got != "Tue 8 Sep 9:00-13:00" {
@@ -147,7 +147,7 @@ func TestTwoColleaguesSwapShifts(t *testing.T) {
 	if e := s.do("ana", offer(ben[2])); e != nil { // Tuesday morning for Wednesday afternoon
 		t.Fatalf("offering the shift: %v", e)
 	}
-	if e := s.do("ben", &desk.AnswerShift{Department: "reference", Give: ana[0], Take: true}); e != nil {
+	if e := s.do("ben", &desk.AnswerShiftOffer{Department: "reference", Give: ana[0], Take: true}); e != nil {
 		t.Fatalf("answering the shift offer: %v", e)
 	}
 	if a, b := s.formatShifts("ana", 2), s.formatShifts("ben", 3); a != "Wed 9 Sep 9:00-13:00; Wed 9 Sep 13:00-17:00" || b != "Mon 7 Sep 13:00-17:00; Tue 8 Sep 9:00-13:00; Tue 8 Sep 13:00-17:00" {

@@ -54,7 +54,7 @@ func daysOff(
 	size := 0
 
 	// Yesterday's hours may run past midnight.
-	for day := desk.DayOf(now) - 1; day <= desk.DayOf(now)+7*Weeks && len(days) < maxRotaDays; day++ {
+	for day := desk.DayOf(now) - 1; day <= desk.DayOf(now)+7*CalendarWeeks && len(days) < maxRotaDays; day++ {
 		closes := desk.TimeOf(WallTime(now.Location(), day+1, 0))
 		if open := merge(openOn(d, special, DateOf(day), now.Location())); len(open) > 0 {
 			closes = open[len(open)-1].To

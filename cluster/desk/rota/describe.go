@@ -118,8 +118,8 @@ func Summary(shift *desk.Shift) string {
 	return strings.TrimSpace(shift.Staff + " " + Describe(shift) + " " + shift.Location)
 }
 
-// Changes compares two rotas and returns summaries of the added and removed shifts.
-func Changes(before, after []desk.Shift) (added, removed []string) {
+// DiffShifts compares two rotas and returns summaries of the added and removed shifts.
+func DiffShifts(before, after []desk.Shift) (added, removed []string) {
 	delta := map[string]int{}
 	for i := range after {
 		delta[Summary(&after[i])]++

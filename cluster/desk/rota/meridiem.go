@@ -26,7 +26,7 @@ type ClockTime struct {
 }
 
 // ParseClockTime parses a time of day such as "9:30" or "5pm". The result is not Valid for any other
-// text. Call ExpandClock first to accept words and abbreviations.
+// text. Call NormalizeClockTime first to accept words and abbreviations.
 func ParseClockTime(text string) ClockTime {
 	minute, valid := parseMinute(text)
 	_, offset := cutAMPM(strings.ToLower(strings.Join(strings.Fields(text), "")))
@@ -35,9 +35,9 @@ func ParseClockTime(text string) ClockTime {
 
 var shortMeridiem = regexp.MustCompile(`(?i)\d ?[ap]$`)
 
-// ExpandClock rewrites "noon", "9a" and "0930" in the forms that ParseClockTime accepts. It returns
+// NormalizeClockTime rewrites "noon", "9a" and "0930" in the forms that ParseClockTime accepts. It returns
 // other text unchanged.
-func ExpandClock(text string) string {
+func NormalizeClockTime(text string) string {
 	switch strings.TrimPrefix(strings.ToLower(text), "12 ") {
 	case "noon", "midday", "midi", "mittag", "mediodía":
 		return "12pm"

@@ -124,9 +124,9 @@ func UTCOffsetOf(t time.Time) time.Duration {
 }
 
 // WorkedOccurrences is like OpenOccurrences with the department's stored special hours, but leaves out
-// the shifts of staff who have left. See desk.Reader.SkipsShifts.
+// the shifts of staff who have left. See desk.Reader.ShiftSkipFunc.
 func WorkedOccurrences(rd desk.Reader, d desk.Department, shifts []desk.Shift, first, last desk.Day) ([]Occurrence, error) {
-	skips := rd.SkipsShifts(d.ID)
+	skips := rd.ShiftSkipFunc(d.ID)
 	all, err := OpenOccurrences(d, SpecialHoursOf(rd, d.ID), shifts, first, last)
 	return slices.DeleteFunc(all, func(o Occurrence) bool { return skips(o.Staff) }), err
 }

@@ -149,7 +149,7 @@ func TestRotaAppliesWithinItsDateRange(t *testing.T) {
 func TestNobodyWorksOnClosedDays(t *testing.T) {
 	now := time.Date(2026, 12, 21, 12, 0, 0, 0, time.UTC)
 	shifts := []desk.Shift{{Staff: "ana", Days: 127, Every: 1, From: 540, To: 600}}
-	special, err := ParseSpecial("25 Dec Christmas")
+	special, err := ParseSpecialHours("25 Dec Christmas")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -75,8 +75,8 @@ func (x *OpenTime) Since(t desk.Time) time.Duration {
 	return x.suffixSums[n] - max(0, t.Sub(x.open[n].From))
 }
 
-// Workday returns the mean opening time per open weekday of the regular hours.
-func Workday(d desk.Department) time.Duration {
+// MeanOpenTimePerDay returns the mean opening time per open weekday of the regular hours.
+func MeanOpenTimePerDay(d desk.Department) time.Duration {
 	minutes := 0
 	days := map[uint8]bool{}
 	for weekday := range uint8(7) {
@@ -88,9 +88,9 @@ func Workday(d desk.Department) time.Duration {
 	return time.Duration(minutes/len(days)) * time.Minute
 }
 
-// OpenDay returns the first date on or after from on which the department is open. If there is none
+// NextOpenDate returns the first date on or after from on which the department is open. If there is none
 // within 100 days, it returns from.
-func OpenDay(d desk.Department, special []SpecialHours, from time.Time) time.Time {
+func NextOpenDate(d desk.Department, special []SpecialHours, from time.Time) time.Time {
 	d.Hours = WorkingHours(d)
 	for i := range 100 {
 		if date := from.AddDate(0, 0, i); len(hoursOn(d, special, DateOf(desk.DayOf(date)))) > 0 {

@@ -15,7 +15,7 @@ func TestOpenTime(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	special, err := ParseSpecial("2026-12-25 closed\n2026-12-24 9:00-12:00")
+	special, err := ParseSpecialHours("2026-12-25 closed\n2026-12-24 9:00-12:00")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -60,20 +60,20 @@ func TestOpenTime(t *testing.T) {
 		}
 	}
 
-	if got := Workday(open); got != 7*time.Hour {
+	if got := MeanOpenTimePerDay(open); got != 7*time.Hour {
 		t.Errorf("an ordinary day has %v", got)
 	}
-	if got := Workday(mailOnly); got != 8*time.Hour {
+	if got := MeanOpenTimePerDay(mailOnly); got != 8*time.Hour {
 		t.Errorf("without opening hours, an ordinary day has %v", got)
 	}
 
 	for day, want := range map[string]string{"2026-12-23": "2026-12-23", "2026-12-25": "2026-12-26", "2026-12-27": "2026-12-28"} {
-		if got := OpenDay(open, special, at(day+" 00:00")).Format(time.DateOnly); got != want {
+		if got := NextOpenDate(open, special, at(day+" 00:00")).Format(time.DateOnly); got != want {
 			t.Errorf("the first open day from %s on is %s, want %s", day, got, want)
 		}
 	}
 
-	if got := OpenDay(mailOnly, nil, at("2026-12-26 00:00")).Format(time.DateOnly); got != "2026-12-28" {
+	if got := NextOpenDate(mailOnly, nil, at("2026-12-26 00:00")).Format(time.DateOnly); got != "2026-12-28" {
 		t.Errorf("without opening hours, the next day after a weekend is %s", got)
 	}
 }

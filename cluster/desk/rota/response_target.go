@@ -12,7 +12,7 @@ import (
 
 // ResponseTarget returns the opening time within which a department aims to reply.
 func ResponseTarget(d desk.Department) time.Duration {
-	return cmp.Or(time.Duration(d.ResponseTargetHours)*time.Hour, Workday(d))
+	return cmp.Or(time.Duration(d.ResponseTargetHours)*time.Hour, MeanOpenTimePerDay(d))
 }
 
 // dueHorizon limits how far ahead ReplyDue looks.

@@ -15,8 +15,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// Weeks is the number of weeks ahead that a calendar covers.
-const Weeks = 8
+// CalendarWeeks is the number of weeks ahead that a calendar covers.
+const CalendarWeeks = 8
 
 // AlwaysOpen returns 24/7 opening hours.
 func AlwaysOpen() []desk.OpeningSpan {
@@ -27,7 +27,7 @@ func AlwaysOpen() []desk.OpeningSpan {
 	return week
 }
 
-// Expand computes a department's calendar from yesterday until Weeks ahead: its opening hours,
+// Expand computes a department's calendar from yesterday until CalendarWeeks ahead: its opening hours,
 // including special days, sorted and merged, and its shifts. There are no shifts on closed days.
 //
 // An opening time in a DST gap moves by an hour, and an ambiguous time resolves to its first
@@ -40,14 +40,14 @@ func Expand(d desk.Department, special []SpecialHours, shifts []desk.Shift, now 
 
 	year, month, day := now.In(zone).Date()
 	var open []desk.Interval
-	for i := -1; i <= 7*Weeks; i++ {
+	for i := -1; i <= 7*CalendarWeeks; i++ {
 		open = append(open, openOn(d, special, time.Date(year, month, day+i, 0, 0, 0, 0, time.UTC), zone)...)
 	}
 
 	calendar := desk.Calendar{Department: d.ID, Open: merge(open)}
 	if len(shifts) > 0 {
 		today := desk.DayOf(now.In(zone))
-		occurrences, err := OpenOccurrences(d, special, shifts, today-1, today+7*Weeks)
+		occurrences, err := OpenOccurrences(d, special, shifts, today-1, today+7*CalendarWeeks)
 		if err != nil {
 			return calendar, err
 		}

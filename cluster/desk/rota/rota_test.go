@@ -17,7 +17,7 @@ func TestAlwaysIsOneInterval(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if len(calendar.Open) != 1 || !calendar.OpenAt(desk.TimeOf(now)) || !calendar.OpenAt(desk.TimeOf(now.AddDate(0, 0, 7*Weeks))) {
+		if len(calendar.Open) != 1 || !calendar.OpenAt(desk.TimeOf(now)) || !calendar.OpenAt(desk.TimeOf(now.AddDate(0, 0, 7*CalendarWeeks))) {
 			t.Errorf("%q: always open gives %v", zone, calendar.Open)
 		}
 	}

@@ -41,7 +41,7 @@ func TestHoursAfterMidnightFollowTheirEvening(t *testing.T) {
 	} {
 		d := departmentWithHours(t, c.hours)
 		d.Periods = c.periods
-		calendar, err := Expand(d, ParseStoredSpecial(c.holidays), nil, DateOf(tuesday+1))
+		calendar, err := Expand(d, ParseStoredSpecialHours(c.holidays), nil, DateOf(tuesday+1))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -75,7 +75,7 @@ func TestHolidayKeepsShiftThatEndsPreviousNight(t *testing.T) {
 		{Staff: "ben", Days: 1 << time.Wednesday, Every: 1, From: 600, To: 720},
 	}
 
-	worked, err := OpenOccurrences(d, ParseStoredSpecial("10 Mar 2027 closed"), shifts, dayIn2027(3, 10), dayIn2027(3, 10))
+	worked, err := OpenOccurrences(d, ParseStoredSpecialHours("10 Mar 2027 closed"), shifts, dayIn2027(3, 10), dayIn2027(3, 10))
 	if err != nil || len(worked) != 1 || worked[0].Staff != "ana" {
 		t.Errorf("got shifts %v, %v; want only Ana's", worked, err)
 	}

@@ -35,7 +35,7 @@ func summerDepartment(t *testing.T) desk.Department {
 
 func TestLinesOverridePeriodsWhichOverrideRegularHours(t *testing.T) {
 	d := summerDepartment(t)
-	special := ParseStoredSpecial("2 Jul 2027 closed\n10 Jul 2027 11:00-12:00\n7 Aug 2027 11:00-12:00")
+	special := ParseStoredSpecialHours("2 Jul 2027 closed\n10 Jul 2027 11:00-12:00\n7 Aug 2027 11:00-12:00")
 	for day, want := range map[desk.Day]string{
 		dayIn2027(5, 31): "[{540 1020}] false",
 		dayIn2027(6, 1):  "[{600 960}] false",
@@ -67,7 +67,7 @@ func TestPeriodsApplyToShiftsSnoozingAndReplyTimes(t *testing.T) {
 	// A tickets-only department without regular hours gets the same results from its working hours.
 	for _, hours := range [][]desk.OpeningSpan{d.Hours, nil} {
 		d.Hours = hours
-		if got := desk.DayOf(OpenDay(d, nil, DateOf(dayIn2027(6, 5)))); got != dayIn2027(6, 8) {
+		if got := desk.DayOf(NextOpenDate(d, nil, DateOf(dayIn2027(6, 5)))); got != dayIn2027(6, 8) {
 			t.Errorf("got next open day %s, want 8 June", FormatISODate(got))
 		}
 
@@ -97,11 +97,11 @@ func TestMixedRanges(t *testing.T) {
 		"6-12 Jan 2027 10am-4pm\n9-10 Jan 2027 closed":     "",
 		"2-7 Aug 2027 10am-4pm":                            "", // the period opens Saturday
 	} {
-		err := CheckSpecial(summerDepartment(t), "", text, dayIn2027(1, 4))
+		err := CheckSpecialHours(summerDepartment(t), "", text, dayIn2027(1, 4))
 		if refused := err != nil && strings.Contains(err.Error(), "Add period"); refused != (want != "") {
 			t.Errorf("%q: got error %v, want a refusal: %v", text, err, want != "")
 		}
-		if err := CheckSpecial(summerDepartment(t), text, text+"\n25 Dec", dayIn2027(1, 4)); err != nil {
+		if err := CheckSpecialHours(summerDepartment(t), text, text+"\n25 Dec", dayIn2027(1, 4)); err != nil {
 			t.Errorf("%q, already stored: got error %v, want none", text, err)
 		}
 
@@ -120,7 +120,7 @@ func TestMixedRanges(t *testing.T) {
 
 func TestRangeWithWeekdaysPointsToPeriods(t *testing.T) {
 	for _, line := range []string{"Jan 6 - Jan 24 Mon-Fri 10am-4pm Intersession", "Jan 6 - Jan 24 10am-4pm Mon-Fri", "1-31 Aug 10-16 weekdays"} {
-		if _, err := ParseSpecial(line); err == nil || !strings.Contains(err.Error(), "Add period") {
+		if _, err := ParseSpecialHours(line); err == nil || !strings.Contains(err.Error(), "Add period") {
 			t.Errorf("%q: got error %v, want one that names Add period", line, err)
 		}
 	}

@@ -58,7 +58,7 @@ func hoursOn(d desk.Department, special []SpecialHours, date time.Time) []Hours 
 
 // SpecialHoursOf returns a department's special days.
 func SpecialHoursOf(rd desk.Reader, department string) []SpecialHours {
-	return ParseStoredSpecial(rd.SpecialHours(department))
+	return ParseStoredSpecialHours(rd.SpecialHours(department))
 }
 
 // Dates formats the dates, such as "24 Dec to 26 Dec, every year" or "Thu 24 Dec 2026".

@@ -21,10 +21,10 @@ func TestMisleadingSpecialDaysAreRejected(t *testing.T) {
 		"24 Dec 2026 9-12\n24 Dec":              "move that line below",
 		"30 Dec 8:00-12:00\n30 Dec 14:00-16:00": "keep one line",
 	} {
-		if _, err := ParseSpecial(text); err == nil || !strings.Contains(err.Error(), want) {
+		if _, err := ParseSpecialHours(text); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: got error %v, want one with %q", text, err, want)
 		}
-		if got, want := len(ParseStoredSpecial(text)), 1+strings.Count(text, "\n"); got != want {
+		if got, want := len(ParseStoredSpecialHours(text)), 1+strings.Count(text, "\n"); got != want {
 			t.Errorf("%q, already stored: got %d entries, want %d", text, got, want)
 		}
 	}
@@ -40,7 +40,7 @@ func TestConsistentSpecialDaysAreAccepted(t *testing.T) {
 		"25 Dec Christmas\n24-26 Dec",
 		"10 Jan - 20 Dec 9-12\n15 Dec - 15 Jan",
 	} {
-		if _, err := ParseSpecial(text); err != nil {
+		if _, err := ParseSpecialHours(text); err != nil {
 			t.Errorf("%q: got error %v, want none", text, err)
 		}
 	}

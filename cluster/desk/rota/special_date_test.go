@@ -19,9 +19,9 @@ func TestSpecialDaysAroundMarch(t *testing.T) {
 		{"29 Feb closed", "2028-02-29", true},
 		{"29 Feb closed", "2027-03-01", false},
 	} {
-		days, err := ParseSpecial(tc.line)
+		days, err := ParseSpecialHours(tc.line)
 		if err != nil {
-			t.Fatalf("ParseSpecial(%q) failed: %v", tc.line, err)
+			t.Fatalf("ParseSpecialHours(%q) failed: %v", tc.line, err)
 		}
 
 		date, _ := time.Parse(time.DateOnly, tc.date)

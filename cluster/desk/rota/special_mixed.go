@@ -21,7 +21,7 @@ func MixedRanges(d desk.Department, text string, today desk.Day) (out []MixedRan
 	var special []SpecialHours
 	var lines []string // the source of each of special
 	for _, line := range specialLines(text) {
-		for _, s := range ParseStoredSpecial(line) {
+		for _, s := range ParseStoredSpecialHours(line) {
 			special = append(special, s)
 			lines = append(lines, line)
 		}

@@ -12,10 +12,10 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// CheckSpecial validates text as the replacement for a department's stored special days. In addition to
-// ParseSpecial, it rejects a new line that would wrongly repeat every year, or that is a mixed range.
-func CheckSpecial(d desk.Department, stored, text string, today desk.Day) error {
-	if _, err := ParseSpecial(text); err != nil {
+// CheckSpecialHours validates text as the replacement for a department's stored special days. In addition to
+// ParseSpecialHours, it rejects a new line that would wrongly repeat every year, or that is a mixed range.
+func CheckSpecialHours(d desk.Department, stored, text string, today desk.Day) error {
+	if _, err := ParseSpecialHours(text); err != nil {
 		return err
 	}
 
@@ -85,7 +85,7 @@ var mondayHolidays = []mondayHoliday{
 
 // checkYearly returns a problem if a valid line has no year, but names a day whose date changes.
 func checkYearly(line string) string {
-	days := ParseStoredSpecial(line)
+	days := ParseStoredSpecialHours(line)
 	if len(days) == 0 || days[0].First.Year() != 0 {
 		return ""
 	}

@@ -19,10 +19,10 @@ func TestMovingClosureNeedsYear(t *testing.T) {
 		"11 Oct Columbus Day", "11 Oct Indigenous Peoples' Day", "5 Jul Independence Day (observed)",
 		"Feb 6 Lunar New Year", "Mar 15-19 Spring Break",
 	} {
-		if err := CheckSpecial(desk.Department{}, "", line, dayIn2027(1, 4)); err == nil || !strings.Contains(err.Error(), "add the year") {
+		if err := CheckSpecialHours(desk.Department{}, "", line, dayIn2027(1, 4)); err == nil || !strings.Contains(err.Error(), "add the year") {
 			t.Errorf("%q: got error %v, want the advice to add the year", line, err)
 		}
-		if err := CheckSpecial(desk.Department{}, line, line+"\n25 Dec", dayIn2027(1, 4)); err != nil {
+		if err := CheckSpecialHours(desk.Department{}, line, line+"\n25 Dec", dayIn2027(1, 4)); err != nil {
 			t.Errorf("%q, already stored: got error %v, want none", line, err)
 		}
 	}
@@ -34,7 +34,7 @@ func TestFixedClosureRepeats(t *testing.T) {
 		"26 Dec Bank holiday", "1 Jul Memorial Day", "21 Jun National Indigenous Peoples Day", "12 Oct Columbus Day",
 		"12 Nov Birthday of Sun Yat-sen", "Fri 12 Mar 2027 Staff training", "31 May 2027 Memorial Day",
 	} {
-		if err := CheckSpecial(desk.Department{}, "", line, dayIn2027(1, 4)); err != nil {
+		if err := CheckSpecialHours(desk.Department{}, "", line, dayIn2027(1, 4)); err != nil {
 			t.Errorf("%q: got error %v, want none", line, err)
 		}
 	}

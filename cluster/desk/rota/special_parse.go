@@ -10,12 +10,12 @@ import (
 	"strings"
 )
 
-// ParseSpecial parses special days. Each line has dates, followed by optional hours and a name in
+// ParseSpecialHours parses special days. Each line has dates, followed by optional hours and a name in
 // either order: "25 Dec Christmas", "2026-12-24 9:00-12:00 Christmas Eve", "24-26 Dec" or "31 Dec
 // and 1 Jan closed". No hours means closed, and no year means every year. A line is rejected if it
 // appears to say more than that, or if it cancels an earlier line. Errors include the line number.
 // The name may also precede dates that have a year.
-func ParseSpecial(text string) ([]SpecialHours, error) {
+func ParseSpecialHours(text string) ([]SpecialHours, error) {
 	var out []SpecialHours
 	for n, line := range specialLines(text) {
 		days, problem := parseNewSpecialLine(line, out)
@@ -41,9 +41,9 @@ func parseNewSpecialLine(line string, earlier []SpecialHours) (days []SpecialHou
 	return days, cmp.Or(checkSpecialLine(line, days), checkOverrides(earlier, days))
 }
 
-// ParseStoredSpecial parses text that has already been saved. Releases up to 0.4.0 accepted lines
-// that ParseSpecial rejects, and these keep their meaning until a lead corrects them.
-func ParseStoredSpecial(text string) (out []SpecialHours) {
+// ParseStoredSpecialHours parses text that has already been saved. Releases up to 0.4.0 accepted lines
+// that ParseSpecialHours rejects, and these keep their meaning until a lead corrects them.
+func ParseStoredSpecialHours(text string) (out []SpecialHours) {
 	for _, line := range specialLines(text) {
 		rewritten, problem := rewritePasted(line)
 		if problem != "" {

@@ -38,7 +38,7 @@ func TestSpecialLinesAreUnderstood(t *testing.T) {
 		"July 4 closed 4th of July":         "4 Jul: closed (4th of July)",
 		"6 Sept Open Day, closed":           "6 Sep: closed (Open Day)",
 	} {
-		days, err := ParseSpecial(line)
+		days, err := ParseSpecialHours(line)
 		if got := describeSpecial(days); got != want {
 			t.Errorf("%q: got %q (%v), want %q", line, got, err, want)
 		}
@@ -63,7 +63,7 @@ func TestUnclearSpecialLinesAreRejected(t *testing.T) {
 		"24 Dec 1-5":                     "am or pm",
 		"24 Dec 7-9pm":                   "am or pm",
 	} {
-		days, err := ParseSpecial(line)
+		days, err := ParseSpecialHours(line)
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: got %q (%v), want an error with %q", line, describeSpecial(days), err, want)
 		}
@@ -71,7 +71,7 @@ func TestUnclearSpecialLinesAreRejected(t *testing.T) {
 }
 
 func TestStoredSpecialDaysSurviveUnclearLines(t *testing.T) {
-	got := describeSpecial(ParseStoredSpecial("23 Dec 9-12, 14-16 floor 2 only\n24 Dec half day\n25 Dec"))
+	got := describeSpecial(ParseStoredSpecialHours("23 Dec 9-12, 14-16 floor 2 only\n24 Dec half day\n25 Dec"))
 	want := "23 Dec: 9:00–12:00, 14:00–16:00 (floor 2 only); 24 Dec: closed (half day); 25 Dec: closed"
 	if got != want {
 		t.Errorf("got %q, want %q", got, want)

@@ -22,9 +22,9 @@ func TestPastedClosures(t *testing.T) {
 		"Christmas Eve\t12/24/27\t9am - 12pm":       "24 Dec 2027 9-12 Christmas Eve",
 		"Christmas Eve\tFriday\t12/24/2027\tClosed": "24 Dec 2027 Christmas Eve",
 	} {
-		want, _ := ParseSpecial(plain)
-		got, err := ParseSpecial(line)
-		if stored := ParseStoredSpecial(line); err != nil || !reflect.DeepEqual(got, want) || !reflect.DeepEqual(stored, want) {
+		want, _ := ParseSpecialHours(plain)
+		got, err := ParseSpecialHours(line)
+		if stored := ParseStoredSpecialHours(line); err != nil || !reflect.DeepEqual(got, want) || !reflect.DeepEqual(stored, want) {
 			t.Errorf("%q: got %v, %v, and %v once stored, want %v", line, got, err, stored, want)
 		}
 	}
@@ -46,14 +46,14 @@ func TestRefusedClosuresGetAnExample(t *testing.T) {
 		"Training\t4/9/27":                   "4 Sep 2027 or 9 Apr 2027",
 		"Training\tTuesday, 18 Jan 2027":     "doesn't match the date",
 	} {
-		if _, err := ParseSpecial(line); err == nil || !strings.Contains(err.Error(), want) {
+		if _, err := ParseSpecialHours(line); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: got %v, want %q", line, err, want)
 		}
 	}
 }
 
 func TestStoredShortYearStaysPartOfTheName(t *testing.T) {
-	if got := ParseStoredSpecial("24 Dec 2027 - 12/26/27"); len(got) != 1 || !got[0].Last.Equal(got[0].First) {
+	if got := ParseStoredSpecialHours("24 Dec 2027 - 12/26/27"); len(got) != 1 || !got[0].Last.Equal(got[0].First) {
 		t.Errorf("got %v, want one day", got)
 	}
 }

@@ -37,7 +37,7 @@ func TestParseSpecial(t *testing.T) {
 		"12/25/2026":                                     {"2026-12-25", "2026-12-24", "closed"},
 		"Mon 4 May 2026 Staff day":                       {"2026-05-04", "2026-05-05", "closed (Staff day)"},
 	} {
-		got, err := ParseSpecial("# a remark\n\n" + line + "\n")
+		got, err := ParseSpecialHours("# a remark\n\n" + line + "\n")
 		if err != nil || len(got) != 1 {
 			t.Errorf("%s: got %v, %v, want 1 special day", line, got, err)
 			continue
@@ -57,7 +57,7 @@ func TestParseSpecial(t *testing.T) {
 		"24 Dec 2026 - 1 Jan":         "both dates a year",
 		"1 Jan 2026 until 2 Jan 2028": "longer than a year",
 	} {
-		_, err := ParseSpecial("25 Dec\n" + line)
+		_, err := ParseSpecialHours("25 Dec\n" + line)
 		if err == nil || !strings.HasPrefix(err.Error(), "line 2, ") || !strings.Contains(err.Error(), why) {
 			t.Errorf("%s: got error %v, want %q on line 2", line, err, why)
 		}
@@ -72,7 +72,7 @@ func TestSpecialHours(t *testing.T) {
 		Hours:    []desk.OpeningSpan{{Weekday: 4, From: 540, To: 1020}, {Weekday: 5, From: 540, To: 1020}},
 	}
 
-	special, err := ParseSpecial("24 Dec 9-12 Christmas Eve\n25 Dec Christmas\n26 Dec 10-11 Sale")
+	special, err := ParseSpecialHours("24 Dec 9-12 Christmas Eve\n25 Dec Christmas\n26 Dec 10-11 Sale")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -107,12 +107,12 @@ func TestSpecialReadsWhatItWrites(t *testing.T) {
 
 // checkSpecial parses arbitrary text and exercises each resulting special day.
 func checkSpecial(t interface{ Errorf(string, ...any) }, text string) {
-	all, err := ParseSpecial(text)
+	all, err := ParseSpecialHours(text)
 	if err != nil && !strings.HasPrefix(err.Error(), "line ") {
 		t.Errorf("%q: got error %v, want one with a line number", text, err)
 	}
 
-	for _, s := range append(all, ParseStoredSpecial(text)...) {
+	for _, s := range append(all, ParseStoredSpecialHours(text)...) {
 		date := s.First
 		if date.Year() == 0 {
 			date = time.Date(2028, date.Month(), date.Day(), 0, 0, 0, 0, time.UTC)

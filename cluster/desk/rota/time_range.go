@@ -49,8 +49,8 @@ func ParseShiftTimes(from, to string) (TimeRange, error) { return parseTimeRange
 func ParseOpeningTimes(from, to string) (TimeRange, error) { return parseTimeRange(from, to, true) }
 
 func parseTimeRange(from, to string, longDay bool) (TimeRange, error) {
-	from = ExpandClock(strings.TrimSpace(from))
-	to = ExpandClock(strings.TrimSpace(to))
+	from = NormalizeClockTime(strings.TrimSpace(from))
+	to = NormalizeClockTime(strings.TrimSpace(to))
 	start, end, err := parseSpan(from + "-" + to)
 	if err != nil {
 		return TimeRange{}, err

@@ -135,9 +135,9 @@ func (d awayDesk) swapShifts() []wantedNotice {
 		d.as(shift.Staff, &desk.OfferShift{Offer: desk.ShiftOffer{Department: department, Give: shift, To: to}})
 		return shift
 	}
-	d.as("ben", &desk.AnswerShift{Department: department, Give: offer(0, "ben")})
-	d.as("ben", &desk.AnswerShift{Department: department, Give: offer(1, "ben"), Take: true})
-	d.as("ben", &desk.AnswerShift{Department: department, Give: offer(2, "ana")})
+	d.as("ben", &desk.AnswerShiftOffer{Department: department, Give: offer(0, "ben")})
+	d.as("ben", &desk.AnswerShiftOffer{Department: department, Give: offer(1, "ben"), Take: true})
+	d.as("ben", &desk.AnswerShiftOffer{Department: department, Give: offer(2, "ana")})
 	offer(3, "ana")
 
 	return []wantedNotice{{bell: "can't take your shift"}, {bell: "has agreed to take"}, {bell: "no longer needs you"}, {bell: "14:00"}}

@@ -274,7 +274,7 @@ func openWorkScenarios() []scenario {
 
 func (p *patron) wrapUp() {
 	for _, chat := range recordsOf[desk.Chat](p.agingDesk) {
-		if chat.Number == p.chat && chat.FollowUp != desk.InWrapUp {
+		if chat.Number == p.chat && chat.FollowUp != desk.WaitInWrapUp {
 			p.t.Errorf("got a %s chat, want one to wrap up", chat.List())
 		}
 	}

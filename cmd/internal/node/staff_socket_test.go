@@ -53,7 +53,7 @@ func TestStaffSocketChecksAccountAndListsHeldText(t *testing.T) {
 	await("held")
 	d.as("admin", &desk.HoldText{Chat: 1, Text: "Hi Leo", Why: "slip"})
 	d.assertText(await("held"), "Hi Leo", `"expires":`)
-	d.as("admin", &desk.DropHeld{Chat: 1})
+	d.as("admin", &desk.DiscardHeldText{Chat: 1})
 	d.assertText(await("dropped"), `"chat":1`)
 	if frame := await("held"); strings.Contains(frame, "Hi Leo") {
 		t.Errorf("list after discarding = %s, want it empty", frame)

@@ -49,7 +49,7 @@ func (i *IdleDisabler) RunOnce(ctx context.Context, now desk.Time) error {
 	var due bool
 	var soon []desk.SoonIdleAccount
 	err := i.Store.View(ctx, desk.NodeActor(i.Node), func(r desk.Reader) error {
-		due = r.Idle(x, now)
+		due = r.HasIdleAccounts(x, now)
 		soon = r.SoonIdleAccount(x, now)
 		return nil
 	})

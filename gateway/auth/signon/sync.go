@@ -171,7 +171,7 @@ func (s *Sync) apply(
 
 // admit commits the changes for a user. A refusal is only logged.
 func (s *Sync) admit(ctx context.Context, x *desk.AdmitIdentity) error {
-	same, err := desk.Get(ctx, s.Store, s.actor(), func(r desk.Reader) bool { return r.Admitted(x) })
+	same, err := desk.Get(ctx, s.Store, s.actor(), func(r desk.Reader) bool { return r.IsIdentityUpToDate(x) })
 	if err == nil && !same { // most users are unchanged
 		_, err = s.identities().Admit(ctx, x)
 	}
@@ -201,7 +201,7 @@ func (s *Sync) dropStaleConflicts(ctx context.Context, people []*desk.AdmitIdent
 			current := known[n.Subject] == nil && slices.ContainsFunc(people, func(x *desk.AdmitIdentity) bool {
 				return x.Subject == n.Subject && slices.ContainsFunc(r.ConflictsToRecord(x), sameAccount)
 			})
-			return current || !n.Waits() || !desk.IsDirectory(n.Issuer)
+			return current || !n.AwaitsLink() || !desk.IsDirectory(n.Issuer)
 		})
 	})
 	for _, n := range stale {

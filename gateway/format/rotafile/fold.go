@@ -26,7 +26,7 @@ func (imp *importer) fit(department string, staff []*desk.Staff) error {
 
 	fits := func() bool {
 		r.Shifts = imp.out.Rota()
-		return r.Fits()
+		return r.WithinLimits()
 	}
 	if fits() {
 		return nil
@@ -74,7 +74,7 @@ func wasFolded(shifts []desk.Shift) bool {
 			unfolded.Shifts = append(unfolded.Shifts, singleShift(s, day))
 		}
 	}
-	return !unfolded.Fits()
+	return !unfolded.WithinLimits()
 }
 
 // singleShift returns the occurrence of a series on one day.
@@ -101,7 +101,7 @@ func foldWeekly(shifts []desk.Shift) (out []desk.Shift) {
 		switch {
 		case !oneOff, seen && out[i].Last == day:
 			out = append(out, s)
-		case seen && day-out[i].Last <= maxFoldedGap && len(out[i].Except)+maxFoldedGap/7 <= desk.MaxExcept:
+		case seen && day-out[i].Last <= maxFoldedGap && len(out[i].Except)+maxFoldedGap/7 <= desk.MaxShiftExceptions:
 			extendWeekly(&out[i], day)
 		default:
 			latest[key] = len(out)

@@ -59,15 +59,15 @@ func splitTimeLabel(label string) (from, to string) {
 	}
 
 	from, to = splitTimeRange(label)
-	if rota.ParseClockTime(rota.ExpandClock(from)).Valid && rota.ParseClockTime(rota.ExpandClock(to)).Valid {
-		return rota.ExpandClock(from), rota.ExpandClock(to)
+	if rota.ParseClockTime(rota.NormalizeClockTime(from)).Valid && rota.ParseClockTime(rota.NormalizeClockTime(to)).Valid {
+		return rota.NormalizeClockTime(from), rota.NormalizeClockTime(to)
 	}
 
 	label = rota.DashPattern.ReplaceAllString(label, "-")
 	if m := rota.HoursPattern.FindStringSubmatch(label); m != nil && !textutil.HasDigit(strings.Replace(label, m[0], "", 1)) {
 		return m[1], m[2]
 	}
-	return rota.ExpandClock(from), to
+	return rota.NormalizeClockTime(from), to
 }
 
 // Uses24HourClock reports whether a grid's time or time range can only be on the 24-hour clock.

@@ -147,8 +147,8 @@ func (imp *importer) add(line int, accounts []string, place string, shifts []des
 		case imp.isOver(shift):
 			imp.out.Over++
 			continue
-		case len(shift.Except) > desk.MaxExcept:
-			imp.out.Skip(line, "it has more than %d exceptions", desk.MaxExcept)
+		case len(shift.Except) > desk.MaxShiftExceptions:
+			imp.out.Skip(line, "it has more than %d exceptions", desk.MaxShiftExceptions)
 			continue
 		case len(shift.Except) == 0:
 			shift.Except = nil

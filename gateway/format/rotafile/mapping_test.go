@@ -81,7 +81,7 @@ func TestImportingAgainGivesTheSameShifts(t *testing.T) {
 			first = append(first, read(r, nil)...)
 		}
 
-		added, removed := rota.Changes(first, read(strings.Join(rows, ""), first[1:]))
+		added, removed := rota.DiffShifts(first, read(strings.Join(rows, ""), first[1:]))
 		if len(added)+len(removed) > 0 {
 			t.Fatalf("got %v added and %v removed, want no change", added, removed)
 		}

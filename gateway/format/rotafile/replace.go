@@ -26,7 +26,9 @@ const (
 func (in Imported) Rota() []desk.Shift { return slices.Concat(in.Kept, in.Shifts) }
 
 // Changes summarizes the file's shifts that are new, and the stored ones of which nothing stays.
-func (in Imported) Changes() (added, removed []string) { return rota.Changes(in.replaced, in.Shifts) }
+func (in Imported) Changes() (added, removed []string) {
+	return rota.DiffShifts(in.replaced, in.Shifts)
+}
 
 // replace decides which stored shifts stay beside those of the file, and fits both into a rota.
 func (imp *importer) replace(d desk.Department, staff []*desk.Staff, o ImportOptions) error {

@@ -71,7 +71,7 @@ func TestImportReplacesFromItsFirstDate(t *testing.T) {
 		"with series":  {"ana,mon ana,2027-01-05", "zoe,2027-01-04", "ana mon until 2027-01-03; ana mon from 2027-01-11; ana tue 2027-01-05", "later-shifts"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			o := ImportOptions{Special: rota.ParseStoredSpecial("2026-12-24 to 2027-01-01 closed")}
+			o := ImportOptions{Special: rota.ParseStoredSpecialHours("2026-12-24 to 2027-01-01 closed")}
 			o.Current = importOver(t, o, thursday.AddDate(0, -1, 0), tc.stored).Shifts
 			in := importOver(t, o, thursday, tc.file)
 			if got := summarize(in.Kept); got != tc.kept || (in.Stays == "") != (got == "") {
@@ -156,7 +156,7 @@ func TestImportChangesOnlyItsOwnDays(t *testing.T) {
 		}
 
 		again := importOver(t, o, thursday, file).Rota()
-		if added, removed := rota.Changes(o.Current, again); len(added)+len(removed) > 0 {
+		if added, removed := rota.DiffShifts(o.Current, again); len(added)+len(removed) > 0 {
 			t.Errorf("repeating the file added %q and removed %q", added, removed)
 		}
 	})
@@ -182,7 +182,7 @@ func TestLargeRotasAreReplacedAsSingleShifts(t *testing.T) {
 	}
 
 	both := over(over(nil, weeks(0, 8)).Rota(), weeks(8, 16)).Rota()
-	if r := (desk.Rota{Shifts: both}); !r.Fits() {
+	if r := (desk.Rota{Shifts: both}); !r.WithinLimits() {
 		t.Errorf("two files together need %d shifts, want them folded", len(both))
 	}
 	if again := over(both, weeks(8, 16)).Rota(); !reflect.DeepEqual(again, both) {

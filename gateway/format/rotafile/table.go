@@ -236,8 +236,8 @@ func (imp *importer) readSchedule(row sheet.Row) schedule {
 	return schedule{
 		days:    cmp.Or(row.Cell("date"), startDate, row.Cell("days")), // a weekday next to a date is redundant
 		endDate: cmp.Or(row.Cell("end date"), endDate),
-		from:    rota.ExpandClock(from),
-		to:      rota.ExpandClock(to),
+		from:    rota.NormalizeClockTime(from),
+		to:      rota.NormalizeClockTime(to),
 		first:   row.Cell("first"),
 		last:    row.Cell("last"),
 	}

@@ -113,7 +113,7 @@ func (in *Inbox) trueOfTicket(e desk.Event) bool {
 		return ticket.Assignee == e.To || (e.To != in.me && ticket.Assignee != in.me)
 	case desk.MailStateChanged:
 		entry, err := in.r.Entry(e.Ticket, e.Entry)
-		return err == nil && (string(entry.Mail) == e.Value || in.r.NotDelivered(ticket))
+		return err == nil && (string(entry.Mail) == e.Value || in.r.HasUndeliveredReply(ticket))
 	case desk.EntryAdded:
 		entry, err := in.r.Entry(e.Ticket, e.Entry)
 		return err == nil && string(entry.Held) == e.To

@@ -94,7 +94,7 @@ func TestPushAfterMissedRing(t *testing.T) {
 	before, errBefore := desk.Get(t.Context(), p.Store, desk.StaffActor("ben", ""), desk.Reader.StandbyShow)
 	errAdvance := p.Advance(time.Minute)
 	after, errAfter := desk.Get(t.Context(), p.Store, desk.StaffActor("ben", ""), desk.Reader.StandbyShow)
-	if err := errors.Join(errBefore, errAdvance, errAfter); err != nil || before != desk.ShowOnline || after != desk.NoShow {
+	if err := errors.Join(errBefore, errAdvance, errAfter); err != nil || before != desk.ShowOnline || after != desk.ShowNone {
 		t.Errorf("presence for a new page: got %q, then %q, %v; want online, then none", before, after, err)
 	}
 	service.expect(`{"title":"You are now offline","body":"You missed chat 1. Open Chats to go online again.","tag":"refdesk-offline"}`)

@@ -141,7 +141,7 @@ func (s *Sender) ring(ctx context.Context, e desk.Event) {
 	s.push(ctx, e, func(r desk.Reader, chat uint64, now desk.Time) []*desk.WebPushSubscription {
 		_, awake := r.WebPushSubscriptionsFor(e)
 		s.pushIfUnacknowledged(ctx, e, awake, m)
-		return r.PushesFor(chat, now)
+		return r.PushTargetsForChat(chat, now)
 	}, m)
 }
 
@@ -152,7 +152,7 @@ func (s *Sender) callForHelp(ctx context.Context, e desk.Event) {
 		Body:  "Someone may be in danger. Please answer the call.",
 		Tag:   fmt.Sprintf("refdesk-help-%d", e.Chat),
 	}
-	s.push(ctx, e, desk.Reader.PushesForHelp, m)
+	s.push(ctx, e, desk.Reader.PushTargetsForHelpCall, m)
 }
 
 // push sends m asynchronously to the subscriptions that recipients selects for e. Requests share no

@@ -305,7 +305,7 @@ func TestPushCallForHelp(t *testing.T) {
 
 	p.do(desk.StaffActor("ben", ""), &desk.AnswerHelpCall{Chat: chat})
 	if err := p.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
-		if len(r.PushesForHelp(chat, p.Now())) > 0 {
+		if len(r.PushTargetsForHelpCall(chat, p.Now())) > 0 {
 			t.Error("the call goes on after its answer")
 		}
 		return nil
@@ -408,7 +408,7 @@ func TestRepeatedFailuresAreReported(t *testing.T) {
 		reported bool
 	}{{400, false}, {400, false}, {400, true}, {201, false}, {400, false}, {400, false}, {400, true}} {
 		service.status = step.status
-		p.s.push(t.Context(), ring, desk.Reader.PushesFor, message{})
+		p.s.push(t.Context(), ring, desk.Reader.PushTargetsForChat, message{})
 		p.s.wg.Wait()
 		<-service.got
 

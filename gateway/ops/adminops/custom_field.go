@@ -29,7 +29,7 @@ type FieldChange struct {
 	Position uint64 // from 1; 0 = unchanged
 	Remove   bool
 
-	HoldsName *desk.NameChoice
+	HoldsName *desk.PersonNameFlag
 	Multiline *bool
 	Ask       *desk.QuestionPlacement
 	Routes    []desk.OptionRoute // each replaces the route of its option, named as after Renamed
@@ -54,7 +54,7 @@ func (m Manager) ChangeField(ctx context.Context, c FieldChange) (*desk.Departme
 		return nil, err
 	}
 
-	if c.HoldsName != nil && !slices.Contains([]desk.NameChoice{desk.NameByLabel, desk.NameYes, desk.NameNo}, *c.HoldsName) {
+	if c.HoldsName != nil && !slices.Contains([]desk.PersonNameFlag{desk.PersonNameByLabel, desk.PersonNameYes, desk.PersonNameNo}, *c.HoldsName) {
 		return nil, invalid("holds_name", "Choose whether the field holds a name: yes, no or auto.")
 	}
 	if c.Ask != nil && !c.Ask.Valid() {
@@ -78,7 +78,7 @@ func (m Manager) ChangeField(ctx context.Context, c FieldChange) (*desk.Departme
 func (c FieldChange) commands(d *desk.Department) ([]desk.Command, error) {
 	c.Name = wording.OneLine(c.Name)
 	if c.ReadScale {
-		c.Name = cmp.Or(d.ReadScaleField(), new(desk.ReadScale())).Name
+		c.Name = cmp.Or(d.ReadScaleField(), new(desk.ReadScalePreset())).Name
 	}
 
 	f, exists := findField(slices.Concat(d.Fields, d.Questions), c.Name)
@@ -93,7 +93,7 @@ func (c FieldChange) commands(d *desk.Department) ([]desk.Command, error) {
 	case c.Remove:
 		return []desk.Command{&desk.RemoveCustomField{Department: d.ID, Name: f.Name}}, nil
 	case !exists && c.ReadScale:
-		f = desk.ReadScale()
+		f = desk.ReadScalePreset()
 	case !exists:
 		f = desk.CustomField{Name: newFieldName(d, c.Name), Label: c.Name}
 	}
@@ -200,7 +200,7 @@ func newFieldName(d *desk.Department, label string) string {
 
 	base := desk.DeriveID(label)
 	base = cmp.Or(desk.DeriveID(base[:min(len(base), 32)]), "field")
-	if preset := desk.ReadScale(); strings.EqualFold(label, preset.Label) {
+	if preset := desk.ReadScalePreset(); strings.EqualFold(label, preset.Label) {
 		base = preset.Name
 	}
 

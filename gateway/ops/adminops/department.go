@@ -232,7 +232,7 @@ func (m Manager) checkSpecialHours(ctx context.Context, d desk.Department, text 
 	if len(*text) > desk.MaxSpecialHours {
 		return false, departmentMessages.invalid("special")
 	}
-	if err := rota.CheckSpecial(d, before, *text, rota.Today(d, m.Now())); err != nil {
+	if err := rota.CheckSpecialHours(d, before, *text, rota.Today(d, m.Now())); err != nil {
 		return false, invalid("special", "Holidays and special days, "+err.Error()+".")
 	}
 	return true, nil

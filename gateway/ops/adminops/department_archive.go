@@ -43,7 +43,7 @@ func (m Manager) ArchiveDepartment(ctx context.Context, name string) (string, er
 		}
 
 		intake := "New questions go to " + successor.Name + ". "
-		if !r.TakesQuestions(d.ID) {
+		if !r.AcceptsQuestions(d.ID) {
 			intake = "Email and texts still become tickets until you remove its mail account and SMS number. "
 		}
 		return strings.TrimSpace(d.Name + " is archived. " + intake + wording.Departure(r.DepartmentDeparture(d))), nil

@@ -61,7 +61,7 @@ func (e Erasure) Validate() error {
 func (m Manager) erasureCommand(ctx context.Context, e Erasure) (*desk.Erase, error) {
 	x, err := e.command()
 	if err == nil && x.Person.Name != "" {
-		x.Person.Except, err = read(ctx, m, desk.Reader.LongerNames, x.Person)
+		x.Person.Except, err = read(ctx, m, desk.Reader.NamesContaining, x.Person)
 	}
 	return x, err
 }
@@ -151,7 +151,7 @@ func (m Manager) ReviewErasure(
 
 	plan, err := read(ctx, m, desk.Reader.PlanErasure, x)
 	if err == nil && plan.Tally.Records() == 0 && logContains != nil {
-		p.InLog, err = logContains(ctx, x.Person.Words()...)
+		p.InLog, err = logContains(ctx, x.Person.SearchTerms()...)
 	}
 	if err != nil {
 		return p, nil, explainErasure(err)
@@ -265,7 +265,7 @@ func (m Manager) Erase(ctx context.Context, e Erasure) (uint64, error) {
 		return 0, err
 	}
 
-	if x.Kept, err = read(ctx, m, desk.Reader.KeptNumbers, x); err != nil {
+	if x.Kept, err = read(ctx, m, desk.Reader.ErasureKeptNumbers, x); err != nil {
 		return 0, explainErasure(err)
 	}
 

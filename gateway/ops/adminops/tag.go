@@ -97,7 +97,7 @@ func (m Manager) SeparateTag(ctx context.Context, department, name string) (mess
 
 	former := before.FormerTags[i]
 	message = wording.SeparatedTags([]desk.FormerTag{former})
-	if former.Listed && !former.OnlyRespells() && len(before.Tags) > 0 {
+	if former.Listed && !former.OnlyChangesCase() && len(before.Tags) > 0 {
 		message += " It is back on the list of tags."
 	}
 	return message, nil

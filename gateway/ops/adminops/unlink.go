@@ -49,7 +49,7 @@ func (m Manager) Unlink(ctx context.Context, x Unlink) (outcome string, err erro
 func (m Manager) unlinkCommand(r desk.Reader, account string, x Unlink) (*desk.RemoveIdentity, error) {
 	if x.WrongPerson && x.Issuer == "" && x.ID == "" && len(r.IdentitiesOf(account)) == 0 {
 		// The admin may mean the user in the conflict, who never had access.
-		if slices.ContainsFunc(r.UsernameConflicts(account), (*desk.UsernameConflict).Waits) {
+		if slices.ContainsFunc(r.UsernameConflicts(account), (*desk.UsernameConflict).AwaitsLink) {
 			return nil, invalid("account", account+" has a username conflict with a campus user who never had access. Resolve it first.")
 		}
 		return &desk.RemoveIdentity{Account: account, WrongPerson: true}, nil
@@ -112,7 +112,7 @@ func (m Manager) findIdentity(r desk.Reader, account string, x Unlink) (*desk.Id
 	choices := strings.Join(labels, ", ")
 
 	switch {
-	case x.Issuer == "" && x.ID == "" && slices.ContainsFunc(r.UsernameConflicts(account), (*desk.UsernameConflict).Waits):
+	case x.Issuer == "" && x.ID == "" && slices.ContainsFunc(r.UsernameConflicts(account), (*desk.UsernameConflict).AwaitsLink):
 		// The admin may mean the user in the conflict, who never had access.
 		return nil, invalid("id", account+" also has a username conflict. Resolve it first, or specify the linked user by ID: "+choices+".")
 	case len(found) > 1 && !x.WrongPerson:

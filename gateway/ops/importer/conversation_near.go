@@ -39,7 +39,7 @@ func matchID(r desk.Reader, f *conversationfile.File, n int, id conversationfile
 		m = m.or(idMatch{repeatChanged, first})
 	}
 
-	for _, start := range r.ImportedStarts(&id.Header, id.Refs, maxZoneShift) {
+	for _, start := range r.ImportedStartTimes(&id.Header, id.Refs, maxZoneShift) {
 		if start != id.Header.Opened {
 			m = m.or(matchStart(r, f, n, id, start))
 		}
@@ -47,7 +47,7 @@ func matchID(r desk.Reader, f *conversationfile.File, n int, id conversationfile
 
 	other := f.AsOtherKind()
 	id = other.IdentityAt(n)
-	for _, start := range r.ImportedStarts(&id.Header, id.Refs, maxZoneShift) {
+	for _, start := range r.ImportedStartTimes(&id.Header, id.Refs, maxZoneShift) {
 		if mayBeShifted(other, id, start) {
 			m = m.or(matchContent(r, other, n, start, repeatOtherKind))
 		}

@@ -23,11 +23,11 @@ func readFAQLibraries(r desk.Reader) (l faqLibraries) {
 	}
 
 	l.ids = map[string]string{"all": "", "": ""}
-	shared := r.WritesFAQs("")
+	shared := r.CanWriteFAQs("")
 	for _, x := range all {
 		l.ids[sheet.Key(x.ID)] = x.ID
 		l.ids[sheet.Key(x.Name)] = x.ID
-		if r.WritesFAQs(x.ID) && !shared && l.defaultID == "" {
+		if r.CanWriteFAQs(x.ID) && !shared && l.defaultID == "" {
 			l.defaultID = x.ID
 		}
 	}

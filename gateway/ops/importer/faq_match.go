@@ -91,7 +91,7 @@ var slugNumber = regexp.MustCompile(`-\d+$`)
 func newFAQIndex(r desk.Reader) faqIndex {
 	index := faqIndex{byID: map[string][]*indexedFAQ{}, byName: map[string][]*indexedFAQ{}}
 	for _, q := range r.FAQs() {
-		if !r.WritesFAQs(q.Library) {
+		if !r.CanWriteFAQs(q.Library) {
 			continue
 		}
 

@@ -34,7 +34,7 @@ type picture struct {
 // EmbedPictures replaces the image references in an FAQ answer with data URLs, for export. read
 // returns an image by ID, or no data if it was deleted.
 func EmbedPictures(answer string, read func(id string) ([]byte, error)) (string, error) {
-	for _, id := range desk.Pictures(answer) {
+	for _, id := range desk.PictureIDs(answer) {
 		content, err := read(id)
 		if err != nil {
 			return "", err
@@ -75,7 +75,7 @@ func extractPictures(answer string) (string, []picture) {
 
 // noteMissingPictures warns if an FAQ refers to an image that neither the file nor the desk has.
 func (p *Plan) noteMissingPictures(r desk.Reader, q *desk.FAQ, embedded []picture) {
-	for _, id := range desk.Pictures(q.Answer) {
+	for _, id := range desk.PictureIDs(q.Answer) {
 		if slices.ContainsFunc(embedded, func(x picture) bool { return x.id == id }) {
 			continue
 		}

@@ -69,7 +69,7 @@ func TestPicturesSurviveExportAndImport(t *testing.T) {
 				return err
 			}
 
-			shown := desk.Pictures(q.Answer)
+			shown := desk.PictureIDs(q.Answer)
 			f, err := r.File(shown[0])
 			if err != nil {
 				return err

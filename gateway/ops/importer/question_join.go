@@ -30,7 +30,7 @@ func (f *questionFile) noteJoins(r desk.Reader, fresh []desk.RecordedQuestion) {
 	joined := 0
 	waiting := 0
 	for _, q := range fresh {
-		if r.FindsConversation(f.department.ID, &q) {
+		if r.MatchesConversation(f.department.ID, &q) {
 			joined++
 		} else if q.Linked {
 			waiting++

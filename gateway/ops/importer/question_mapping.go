@@ -134,9 +134,9 @@ func (f *questionFile) channel(row sheet.Row) desk.Channel {
 // spentTarget has the options in the order of desk.TimeSpent's values.
 var spentTarget = sheet.Target{Name: "Time spent", Options: []sheet.Option{
 	{ID: "unknown", Label: "Unknown"},
-	{ID: "short", Label: desk.SpentShort.Label()},
-	{ID: "medium", Label: desk.SpentMedium.Label()},
-	{ID: "long", Label: desk.SpentLong.Label()},
+	{ID: "short", Label: desk.TimeSpentShort.Label()},
+	{ID: "medium", Label: desk.TimeSpentMedium.Label()},
+	{ID: "long", Label: desk.TimeSpentLong.Label()},
 }}
 
 func (f *questionFile) spent(row sheet.Row) desk.TimeSpent {

@@ -30,7 +30,7 @@ func newQuestionDesk(t *testing.T) *Importer {
 	patronType := desk.CustomField{Name: "who", Label: "Patron type", Choices: []string{"Student"}}
 	for _, err := range []error{
 		s.Consortium(),
-		s.Admin(&desk.SetCustomField{Department: "north", Field: desk.ReadScale()}),
+		s.Admin(&desk.SetCustomField{Department: "north", Field: desk.ReadScalePreset()}),
 		s.Admin(&desk.SetCustomField{Department: "north", Field: patronType}),
 	} {
 		if err != nil {
@@ -123,10 +123,10 @@ func TestImportQuestionsRejectsFile(t *testing.T) {
 
 func TestParseTimeSpent(t *testing.T) {
 	for want, texts := range map[desk.TimeSpent][]string{
-		0:                {"", "brief", "2 sessions"},
-		desk.SpentShort:  {"1-5 minutes", "< 5", "90 seconds"},
-		desk.SpentMedium: {"6 to 10 min", "15", "6 min 30 sec", ".1 hours", "0,2 h", "1/4 hour"},
-		desk.SpentLong:   {"15+ minutes", "15 or more", "1-2 hours", "0.5 hr", "1 Stunde", "0h30", "1,200 sec", "½ hour"},
+		0:                    {"", "brief", "2 sessions"},
+		desk.TimeSpentShort:  {"1-5 minutes", "< 5", "90 seconds"},
+		desk.TimeSpentMedium: {"6 to 10 min", "15", "6 min 30 sec", ".1 hours", "0,2 h", "1/4 hour"},
+		desk.TimeSpentLong:   {"15+ minutes", "15 or more", "1-2 hours", "0.5 hr", "1 Stunde", "0h30", "1,200 sec", "½ hour"},
 	} {
 		for _, text := range append(texts, want.Label()) {
 			if got := parseTimeSpent(text, ""); got != want {
@@ -148,7 +148,7 @@ func FuzzQuestionFile(f *testing.F) {
 	f.Add(transactions)
 	f.Add("Time,Fields\n2026-03-02T09:15:00Z,\"read: 3, a: \"\n")
 	f.Fuzz(func(t *testing.T, text string) {
-		d := &desk.Department{Fields: []desk.CustomField{desk.ReadScale()}}
+		d := &desk.Department{Fields: []desk.CustomField{desk.ReadScalePreset()}}
 		file := newQuestionFile(&desk.Import{At: desktest.Start}, d, nil)
 		if file.read(strings.NewReader(text), sheet.Overrides{}) != nil {
 			return

@@ -166,7 +166,7 @@ func (d *reimportDesk) editOutsideFile(t *rapid.T, has map[string]bool) {
 		d.check(d.store.Admin(&desk.SetSavedReply{SavedReply: *reply}))
 	}
 	for _, q := range c.Questions {
-		d.doAsLead(&desk.SetQuestionDetails{ID: q.ID, QuestionDetails: desk.QuestionDetails{Spent: desk.SpentLong}})
+		d.doAsLead(&desk.SetQuestionDetails{ID: q.ID, QuestionDetails: desk.QuestionDetails{Spent: desk.TimeSpentLong}})
 	}
 	for _, chat := range c.Chats {
 		d.doAsLead(&desk.TagChat{Chat: chat.Number, Tags: []string{"edited"}})

@@ -142,7 +142,7 @@ func (p *Patron) answer(ctx context.Context, number uint64) error {
 		Key:     desk.IdempotencyKey{Kind: desk.KeyPatron, Principal: actor.ID, ID: id},
 		Command: &desk.PostChatMessage{Chat: number, ID: id, Kind: desk.TextMessage, Text: script[sent]},
 	})
-	if desk.Undecided(err) {
+	if desk.IsOutcomeUnknown(err) {
 		return err
 	}
 

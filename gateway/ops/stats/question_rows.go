@@ -54,7 +54,7 @@ func QuestionRows(ctx context.Context, rd desk.Reader, q Query) ([][]string, err
 	}
 	for _, d := range report.departments {
 		s.departments[d.ID] = d
-		s.showsHour[d.ID] = rd.ReadsTranscripts(d)
+		s.showsHour[d.ID] = rd.CanReadTranscripts(d)
 	}
 
 	err = rd.EachQuestionStats(q.Filter, func(x desk.QuestionStats) error {

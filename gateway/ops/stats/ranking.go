@@ -31,7 +31,7 @@ func (r *Report) Rankings() []*Table {
 	locations := newRanking("locations", "By location", "Location", byVolume(r.byLocation), r.byLocation, sum(r.byLocation))
 	locations.Note = "Recorded questions"
 
-	lengths := []string{desk.SpentShort.Label(), desk.SpentMedium.Label(), desk.SpentLong.Label()}
+	lengths := []string{desk.TimeSpentShort.Label(), desk.TimeSpentMedium.Label(), desk.TimeSpentLong.Label()}
 	spent := newRanking("time-spent", "By time spent", "Time spent", lengths, r.bySpent, sum(r.bySpent))
 	spent.Note = locations.Note
 
@@ -84,7 +84,7 @@ func (r *Report) fieldRankings() (all []*Table) {
 		if blank := f.questions - sum(f.counts); blank > 0 {
 			t.Note = wording.Number(blank) + " not set"
 		}
-		if title == desk.ReadScale().Title() {
+		if title == desk.ReadScalePreset().Title() {
 			describeReadLevels(t)
 		}
 		all = append(all, t)
@@ -95,7 +95,7 @@ func (r *Report) fieldRankings() (all []*Table) {
 // fieldHeading returns the heading of a custom field's table. Leads write the label, which may be a
 // question or an instruction, so it is not made part of a phrase.
 func fieldHeading(label string) string {
-	if label == desk.ReadScale().Title() {
+	if label == desk.ReadScalePreset().Title() {
 		return "By " + label
 	}
 	return wording.Capitalize(label)
@@ -105,7 +105,7 @@ func fieldHeading(label string) string {
 func describeReadLevels(t *Table) {
 	for i, row := range t.Rows {
 		t.Rows[i].csvName = row.Name
-		t.Rows[i].Name = desk.ReadScale().OptionLabel(row.Name)
+		t.Rows[i].Name = desk.ReadScalePreset().OptionLabel(row.Name)
 	}
 }
 

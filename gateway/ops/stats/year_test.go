@@ -38,7 +38,7 @@ func fillYears(b *testing.B, s *store.Store, chats int) {
 		}
 	}
 	apply(admin, &desk.SetDepartment{Department: desk.Department{
-		ID: "reference", Name: "Reference", Retention: 3650, Fields: []desk.CustomField{desk.ReadScale()},
+		ID: "reference", Name: "Reference", Retention: 3650, Fields: []desk.CustomField{desk.ReadScalePreset()},
 	}})
 
 	random := rand.New(rand.NewPCG(1, 2))

@@ -148,6 +148,6 @@ const snoozeEndHour = 7
 // SnoozeEnd returns the morning of a department's first open day on or after the calendar date of
 // day, in the department's time zone.
 func SnoozeEnd(rd desk.Reader, department string, day time.Time) time.Time {
-	day = rota.OpenDay(readDepartment(rd, department), rota.SpecialHoursOf(rd, department), day)
+	day = rota.NextOpenDate(readDepartment(rd, department), rota.SpecialHoursOf(rd, department), day)
 	return time.Date(day.Year(), day.Month(), day.Day(), snoozeEndHour, 0, 0, 0, rota.ZoneFor(rd, department))
 }

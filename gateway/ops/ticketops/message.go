@@ -60,7 +60,7 @@ func (o Ops) SendDraft(ctx context.Context, number uint64, omitQuote bool, to []
 func (o Ops) checkPatron(ctx context.Context, number uint64) error {
 	doubtful, err := desk.Read(ctx, o.Store, o.Actor, func(rd desk.Reader) (bool, error) {
 		t, err := rd.Ticket(number)
-		return err == nil && rd.DoubtfulPatron(t, 0), err
+		return err == nil && rd.RequesterUnverified(t, 0), err
 	})
 	if doubtful {
 		return ErrDoubtfulPatron

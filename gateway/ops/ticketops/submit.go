@@ -33,7 +33,7 @@ func (o Ops) Submit(
 	return o.Commit(ctx, "", (*desk.SubmitTicket)(&x))
 }
 
-// moveAnswersToForm appends the answers to the text, in the format of desk.AnswerSpan, and leaves
+// moveAnswersToForm appends the answers to the text, in the format of desk.PreChatSpan, and leaves
 // only staff fields in x.Fields.
 func moveAnswersToForm(d *desk.Department, x *Submission) {
 	var lines string

@@ -40,7 +40,7 @@ func (o Ops) undoTicket(ctx context.Context, c Change, item changedTicket, seen 
 		return &desk.Error{Code: desk.Conflict, Field: desk.FieldTicket}
 	}
 
-	restoresCover, err := desk.Get(ctx, o.Store, o.Actor, desk.Reader.RestoresCover)
+	restoresCover, err := desk.Get(ctx, o.Store, o.Actor, desk.Reader.CanUndoAssignment)
 	if err != nil {
 		return err
 	}

@@ -111,7 +111,7 @@ func furnished(t *testing.T) (l *stafftest.Library, invitation string) {
 		Role:       desk.RoleOperator,
 	}})
 
-	l.Do("", &desk.AwaitAddress{Account: "ben"})
+	l.Do("", &desk.RecordUnlinkedJID{Account: "ben"})
 	l.QueueReply("Is the café open on Sundays?", "Yes.", stafftest.SystemMailBody)
 	l.Do("", &desk.QueueSystemMail{
 		To:        "nia@library.example",

@@ -90,7 +90,7 @@ func (s *Service) postFile(w http.ResponseWriter, r *http.Request) error {
 		return s.writePage(w, r, http.StatusOK, token, pageData{Sent: up.Name})
 	case !ok:
 		return err
-	case desk.Undecided(err):
+	case desk.IsOutcomeUnknown(err):
 		return s.writePage(w, r, http.StatusServiceUnavailable, token,
 			pageData{Error: "The desk can't accept it at the moment. Please send it again."})
 	}

@@ -17,7 +17,7 @@ import (
 func (s *Service) SendCode(ctx context.Context, actor desk.Actor, number uint64) (desk.Result, error) {
 	chat, library, err := s.readChatAndLibrary(ctx, actor, number)
 	if err == nil {
-		err = chat.TakesCode()
+		err = chat.CheckCanSendCode()
 	}
 	if err != nil {
 		return desk.Result{}, err

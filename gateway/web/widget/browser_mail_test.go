@@ -170,7 +170,7 @@ func TestBrowserKeepsEmailOnLeave(t *testing.T) {
 	b.ask("Hello")
 	n := h.lastChat(desk.Waiting)
 	b.run(`$("#end").click(), $("#end-yes")?.click()`)
-	h.until("in its ticket", func(c *desk.Chat) bool { return c.FollowUp == desk.InTicket }, n)
+	h.until("in its ticket", func(c *desk.Chat) bool { return c.FollowUp == desk.WaitInTicket }, n)
 	b.until(`$("#after-address").textContent === "noor@example.org" && $("#contact").hidden && $("#back")`)
 }
 

@@ -193,7 +193,7 @@ func formatFields(fields []chatField, answers map[string]string) (string, error)
 	return lines.String(), nil
 }
 
-// fieldLine formats a value, if there is one, on a new line. See desk.AnswerSpan.
+// fieldLine formats a value, if there is one, on a new line. See desk.PreChatSpan.
 func fieldLine(label, value string) string {
 	if value == "" {
 		return ""

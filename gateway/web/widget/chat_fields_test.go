@@ -45,7 +45,7 @@ func assertAnswerLocated(t *testing.T, label string) {
 func TestRetentionMasksNameFromForm(t *testing.T) {
 	for _, label := range []string{"Child", "Child:", "Who is the book for?"} {
 		h := newTestDesk(t, options{})
-		child := desk.CustomField{Name: "child", Label: label, HoldsName: desk.NameYes, Multiline: true}
+		child := desk.CustomField{Name: "child", Label: label, HoldsName: desk.PersonNameYes, Multiline: true}
 		if err := h.store.Admin(&desk.SetCustomField{Department: "digital", PreChat: true, Field: child}); err != nil {
 			t.Fatal(err)
 		}

@@ -42,7 +42,7 @@ type departmentView struct {
 	questions     []chatField // including those that only the form asks
 	staffName     string
 	isDefault     bool
-	removed       bool     // see desk.Reader.TakesQuestions
+	removed       bool     // see desk.Reader.AcceptsQuestions
 	replaces      []string // IDs of archived departments whose links lead here
 	spareCapacity bool
 	noTranscripts bool
@@ -113,7 +113,7 @@ func (s *Service) departmentViews(ctx context.Context) (departmentViews, error) 
 				questions:  preChatFields(rd, f.ID),
 				staffName:  f.Name,
 				isDefault:  f.Default,
-				removed:    !rd.TakesQuestions(f.ID),
+				removed:    !rd.AcceptsQuestions(f.ID),
 
 				spareCapacity: f.SpareCapacity,
 				color:         rd.Color(f.ID),

@@ -121,7 +121,7 @@ func (s *Service) commitFAQCounts(ctx context.Context) {
 	var failed lifetime.ItemErrors
 	for _, c := range s.faqCounts.drain() {
 		_, err := s.commit(ctx, desk.NodeActor(s.cfg.Node), desk.IdempotencyKey{}, c)
-		if desk.Undecided(err) {
+		if desk.IsOutcomeUnknown(err) {
 			failed.Add(err)
 		} else if err != nil {
 			s.log.DebugContext(ctx, "failed to save FAQ count", "command", desk.CommandName(c), "err", err)

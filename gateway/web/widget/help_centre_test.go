@@ -18,7 +18,7 @@ import (
 func TestChatHours(t *testing.T) {
 	pages, errPages := ui.New()
 	weekly, _, errHours := rota.ParseHours("mon-thu 8:00-22:00, fri 8:00-20:00")
-	special, errSpecial := rota.ParseSpecial("2027-01-15 closed")
+	special, errSpecial := rota.ParseSpecialHours("2027-01-15 closed")
 	if errPages != nil || errHours != nil || errSpecial != nil {
 		t.Fatalf("setting up pages, hours and special days: %v, %v, %v", errPages, errHours, errSpecial)
 	}

@@ -16,7 +16,7 @@ func TestChatHoursFollowPeriods(t *testing.T) {
 	pages, errPages := ui.New()
 	regular, _, errRegular := rota.ParseHours("mon-fri 9:00-17:00")
 	summer, _, errSummer := rota.ParseHours("mon-thu 9:00-17:00, fri 9:00-13:00")
-	special, errSpecial := rota.ParseSpecial("2027-07-05 closed Founders' Day")
+	special, errSpecial := rota.ParseSpecialHours("2027-07-05 closed Founders' Day")
 	if errPages != nil || errRegular != nil || errSummer != nil || errSpecial != nil {
 		t.Fatalf("setting up pages and hours: %v, %v, %v, %v", errPages, errRegular, errSummer, errSpecial)
 	}

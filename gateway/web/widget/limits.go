@@ -99,7 +99,7 @@ func (s *Service) limitMail(r *http.Request, detail string) error {
 // refundMail undoes limitMail if err shows that the request was definitely rejected.
 func (s *Service) refundMail(r *http.Request, err error) {
 	network := s.server.NetworkOf(r)
-	if err != nil && !desk.Undecided(err) && !network.Campus {
+	if err != nil && !desk.IsOutcomeUnknown(err) && !network.Campus {
 		s.mailRate.GiveBack(network.Key, 1)
 	}
 }

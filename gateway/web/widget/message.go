@@ -104,7 +104,7 @@ func (s *Service) publishHint(ctx context.Context, p patron, hint Typing) error 
 // typing notification tries again.
 func (s *Service) resetSilence(ctx context.Context, p patron, chat *desk.Chat) {
 	near, _ := desk.Get(ctx, s.store, p.actor(), func(r desk.Reader) bool {
-		return r.SilenceNear(chat, desk.TimeOf(s.cfg.Now()))
+		return r.IsPatronNearlySilent(chat, desk.TimeOf(s.cfg.Now()))
 	})
 	if near {
 		_, _ = s.commit(ctx, p.actor(), desk.IdempotencyKey{}, &desk.PatronIsHere{Chat: p.chat})

@@ -322,7 +322,7 @@ func (t *presenceTracker) nextCommand(entry *patronPresence, now time.Time) (c d
 // commit executes a command for a patron, then starts the next one if there is any.
 func (t *presenceTracker) commit(entry *patronPresence, c desk.Command) {
 	_, err := t.store.Do(t.ctx, desk.Request{Actor: entry.patron.actor(), Command: c})
-	undecided := desk.Undecided(err)
+	undecided := desk.IsOutcomeUnknown(err)
 	if undecided {
 		lifetime.Sleep(t.ctx, retryAfter)
 	} else if err != nil {

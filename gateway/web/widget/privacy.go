@@ -193,7 +193,7 @@ func (p retentionPolicy) fill(key string) string {
 
 // textPeriod returns how long the text of a conversation is kept. It never expires before the names do.
 func (p retentionPolicy) textPeriod() string {
-	years := p.rd.TextYears()
+	years := p.rd.TextRetentionYears()
 	if p.department.Days > years*365 {
 		return p.days(p.department.Days)
 	}

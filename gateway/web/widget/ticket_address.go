@@ -24,7 +24,7 @@ func (s *Service) ticketAddress(ctx context.Context, number uint64) (shown strin
 	err = s.store.View(ctx, desk.NodeActor(s.cfg.Node), func(rd desk.Reader) error {
 		address = rd.TicketAddressOf(number)
 		if address.Email != "" {
-			given = rd.GivenAddresses(number)
+			given = rd.PatronEmailAddresses(number)
 		}
 		return nil
 	})

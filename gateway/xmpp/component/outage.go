@@ -25,7 +25,7 @@ func (t *term) commitOpen(ctx context.Context, lost time.Time) bool {
 	x := &desk.OpenComponentLink{Node: t.cfg.Node, Lost: desk.TimeOf(lost), Term: t.number}
 	for {
 		_, err := t.store.Do(ctx, desk.Request{Actor: t.node, Command: x})
-		if !desk.Undecided(err) {
+		if !desk.IsOutcomeUnknown(err) {
 			return !errors.Is(err, &desk.Error{Code: desk.Conflict})
 		}
 		if !lifetime.Sleep(ctx, minBackoff) {

@@ -33,7 +33,7 @@ func (t *term) notifyUnlinked(el *element.Element, from string) bool {
 
 	t.notifiedAt[from] = time.Now()
 	t.background.Go(func() {
-		_, _ = t.do(&desk.AwaitAddress{Account: account})
+		_, _ = t.do(&desk.RecordUnlinkedJID{Account: account})
 		t.send(xmpp.Message(xmpp.Chat, t.domains.Bot(), from, pingPrefix+"wait-"+xmpp.NewID(), t.unlinkedText()))
 	})
 	return true

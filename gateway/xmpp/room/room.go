@@ -228,7 +228,7 @@ func (s *Service) handle(ctx context.Context, e desk.Event) {
 		}
 	case desk.ShowChanged, desk.SessionClosed:
 		closed := e.Kind == desk.SessionClosed && e.Value != desk.ValueLost
-		unavailable := e.Kind == desk.ShowChanged && e.Value == string(desk.NoShow)
+		unavailable := e.Kind == desk.ShowChanged && e.Value == string(desk.ShowNone)
 		for _, r := range s.rooms {
 			if closed || unavailable {
 				s.remove(r, e.Session)

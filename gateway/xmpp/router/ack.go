@@ -59,7 +59,7 @@ func (r *Router) commitPositions(ctx context.Context, seqs map[string]uint64) {
 	}
 
 	_, err := r.doAsNode(ctx, all)
-	if desk.Undecided(err) && ctx.Err() == nil {
+	if desk.IsOutcomeUnknown(err) && ctx.Err() == nil {
 		for account, seq := range seqs {
 			r.positions.add(account, seq) // safe to retry: positions only move forward
 		}

@@ -195,7 +195,7 @@ func (m *member) introduction(r desk.Reader, e desk.Event, hint string, now desk
 	}
 
 	// Name the slot, unless the chat is returning to the slot that it had before.
-	if u := r.ChatSlots().UseOf(chat.Number, e.Seq); u != nil && (u.Seq == e.Seq || e.Kind == "") {
+	if u := r.ChatSlots().SlotUseAt(chat.Number, e.Seq); u != nil && (u.Seq == e.Seq || e.Kind == "") {
 		text = console.SlotIntro(u.Slot, text)
 	}
 	return chat, text, nil

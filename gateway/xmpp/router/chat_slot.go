@@ -53,7 +53,7 @@ func (c *client) chatInSlot(ctx context.Context, slot uint64) uint64 {
 // chatReopened introduces a chat again if it reopened in a different slot. Otherwise it only sends
 // a notice.
 func (m *member) chatReopened(ctx context.Context, e desk.Event, to recipients) {
-	if u := m.chatSlots(ctx).UseOf(e.Chat, e.Seq); u != nil && u.Seq == e.Seq {
+	if u := m.chatSlots(ctx).SlotUseAt(e.Chat, e.Seq); u != nil && u.Seq == e.Seq {
 		m.introduceChat(ctx, e, to)
 	} else if !to.delayed {
 		m.announce(ctx, e, to)

@@ -70,7 +70,7 @@ type clientState struct {
 }
 
 // available reports whether the client has sent presence.
-func (s clientState) available() bool { return s.presence.show != desk.NoShow }
+func (s clientState) available() bool { return s.presence.show != desk.ShowNone }
 
 // acceptsMessages reports whether messages are delivered to the client (RFC 6121 §8.5.2).
 func (s clientState) acceptsMessages() bool { return s.available() && s.presence.priority >= 0 }

@@ -51,7 +51,7 @@ func (c *client) commit(ctx context.Context, el *element.Element, key desk.Idemp
 		if _, readBack := cmd.(*desk.SetAccountData); readBack && err == nil {
 			return c.r.store.WaitApplied(ctx, result.Seq) // roster pushes and PEP read it from this node
 		}
-		if desk.Undecided(err) {
+		if desk.IsOutcomeUnknown(err) {
 			return err
 		}
 		refused, _ = errors.AsType[*desk.Error](err)

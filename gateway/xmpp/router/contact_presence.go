@@ -58,7 +58,7 @@ func (c *client) sendSessionPresence(s *desk.Session, payload *element.Element, 
 	}
 
 	kind := ""
-	if s.Show == desk.NoShow {
+	if s.Show == desk.ShowNone {
 		kind = xmpp.Unavailable
 	}
 

@@ -65,7 +65,7 @@ func (c *client) handlePresence(ctx context.Context, el *element.Element) {
 // messages are delivered before the commit that makes the desk ring.
 func (c *client) setPresence(ctx context.Context, p presence) {
 	c.mu.Lock()
-	initial := !c.state.available() && p.show != desk.NoShow
+	initial := !c.state.available() && p.show != desk.ShowNone
 	wasUnreachable := !c.state.acceptsMessages()
 	if !initial {
 		c.state.presence = p
@@ -135,7 +135,7 @@ func (c *client) commitPresence(ctx context.Context) {
 
 	cmd := &desk.SetPresence{ID: c.s.ID(), Show: p.show, Status: p.hasStatus, Priority: p.priority, XML: p.xml}
 	_, err := c.r.store.Do(ctx, desk.Request{Actor: c.actor, Command: cmd})
-	if desk.Undecided(err) {
+	if desk.IsOutcomeUnknown(err) {
 		if ctx.Err() == nil {
 			c.commitPresenceIn(presenceInterval)
 		}

@@ -79,7 +79,7 @@ func (p *presenceCache) address(s *desk.Session) string {
 }
 
 func (p *presenceCache) addressLocked(s *desk.Session) string {
-	if !s.Live() || s.Show == desk.NoShow {
+	if !s.Live() || s.Show == desk.ShowNone {
 		delete(p.announced, s.ID)
 		return ""
 	}

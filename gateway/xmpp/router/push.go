@@ -71,7 +71,7 @@ func (q request) answerPush(ctx context.Context, change func() error) {
 	var err error
 	answered, ok := q.retry(ctx, q.iq, func() error {
 		err = change()
-		if _, fromStore := errors.AsType[*desk.Error](err); fromStore && desk.Undecided(err) {
+		if _, fromStore := errors.AsType[*desk.Error](err); fromStore && desk.IsOutcomeUnknown(err) {
 			return err
 		}
 		return nil

@@ -251,7 +251,7 @@ func (c *client) closeIfLost(ctx context.Context, el *element.Element, old c2s.S
 	if ctx.Err() == nil {
 		old.Close(stream.ConnectionTimeout)
 		c.retry(ctx, el, func() error { // the desk must know before it sees el
-			if _, err := c.r.doAsNode(ctx, &desk.CloseSession{ID: old.ID()}); desk.Undecided(err) {
+			if _, err := c.r.doAsNode(ctx, &desk.CloseSession{ID: old.ID()}); desk.IsOutcomeUnknown(err) {
 				return err
 			}
 			return nil

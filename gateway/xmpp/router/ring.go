@@ -115,7 +115,7 @@ func (m *member) ringWaiting(ctx context.Context, c *client, device string) {
 				return nil, err
 			}
 
-			if len(chat.Attached) > 0 && (slices.Contains(available, m.account) || r.WakesFor(chat.Number)) {
+			if len(chat.Attached) > 0 && (slices.Contains(available, m.account) || r.IsWakingDeviceFor(chat.Number)) {
 				texts[chat.Number], err = m.ringText(r, chat.Number)
 				if err != nil {
 					return nil, err

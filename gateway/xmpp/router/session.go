@@ -162,7 +162,7 @@ func (r *Router) closeSession(cmd *desk.CloseSession) {
 	}
 	for {
 		_, err := r.doAsNode(r.ctx, cmd)
-		if !desk.Undecided(err) || !lifetime.Sleep(r.ctx, closeRetry) {
+		if !desk.IsOutcomeUnknown(err) || !lifetime.Sleep(r.ctx, closeRetry) {
 			return
 		}
 	}
@@ -210,7 +210,7 @@ func (r *Router) Stanza(ctx context.Context, s c2s.Stream, el *element.Element, 
 // that session, on any node, to fence off its in-flight commands.
 func (r *Router) Resume(ctx context.Context, account, smID string) (h uint32, ok bool) {
 	handled := func(rd desk.Reader) (owner string, err error) {
-		h, owner, err = rd.Handled(smID)
+		h, owner, err = rd.HandledStanzaCount(smID)
 		return owner, err
 	}
 

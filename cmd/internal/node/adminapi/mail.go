@@ -68,7 +68,7 @@ func (s *Server) listMail(r desk.Reader, _ struct{}) ([]MailResult, error) {
 			Plus:        formatTestOutcome(f.Plus),
 			Copies:      formatTestOutcome(f.Copies),
 			Advice:      f.Advice,
-			Receives:    formatTestOutcome(f.Receives()),
+			Receives:    formatTestOutcome(f.ReceiveOutcome()),
 			Relay:       a.Relay,
 		}
 

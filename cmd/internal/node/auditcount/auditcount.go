@@ -62,7 +62,7 @@ func (c *Counter) Add(what, name string) {
 
 // Run flushes the counts periodically, and once more when ctx is done.
 func (c *Counter) Run(ctx context.Context) error {
-	tick := time.NewTicker(desk.AuditCountEvery)
+	tick := time.NewTicker(desk.AuditCountInterval)
 	defer tick.Stop()
 
 	for ctx.Err() == nil {

@@ -64,7 +64,7 @@ func (c *Counter) flushRetries(ctx context.Context) error {
 
 	for _, e := range entries {
 		_, err := c.store.Do(ctx, desk.Request{Actor: e.actor, Command: &e.access})
-		if desk.Undecided(err) || errors.Is(err, &desk.Error{Code: desk.Busy}) {
+		if desk.IsOutcomeUnknown(err) || errors.Is(err, &desk.Error{Code: desk.Busy}) {
 			c.Retry(e.actor, e.access)
 		}
 		failed.Add(lifetime.ItemError("entry for", e.actor.ID, err))

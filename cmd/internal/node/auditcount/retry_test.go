@@ -32,11 +32,11 @@ func TestFailedAuditWriteIsReportedAndRetried(t *testing.T) {
 		if err := front.RecordExport(t.Context(), desk.StaffActor("lena", "ended"), "chats"); err == nil {
 			t.Fatal("the first attempt succeeded")
 		}
-		time.Sleep(2 * desk.AuditCountEvery)
+		time.Sleep(2 * desk.AuditCountInterval)
 		testenv.WaitJobFails(t, &jobs, "audit log", "entry for lena: disk error")
 
 		s.Refuse(nil)
-		time.Sleep(2 * desk.AuditCountEvery)
+		time.Sleep(2 * desk.AuditCountInterval)
 		testenv.WaitJobSucceeds(t, &jobs, "audit log")
 
 		entries, err := desk.Get(t.Context(), s, desk.Actor{Kind: desk.AdminKind, ID: "test"}, func(r desk.Reader) []*desk.AuditEntry {

@@ -40,8 +40,8 @@ import (
 const LetsEncrypt = certmagic.LetsEncryptProductionCA
 
 const (
-	orderTimeout  = desk.CertificateLockTime - time.Minute // ends before the lock expires
-	orderRetry    = 30 * time.Minute                       // doubles with each failure
+	orderTimeout  = desk.CertificateLockTTL - time.Minute // ends before the lock expires
+	orderRetry    = 30 * time.Minute                      // doubles with each failure
 	orderRetryMax = 12 * time.Hour
 	storeTimeout  = time.Minute     // for writes to the store
 	shutdownGrace = 5 * time.Second // for writes that are pending at shutdown

@@ -111,7 +111,7 @@ func conflictProblems(all []*desk.UsernameConflict) (out []problem) {
 	for _, n := range all {
 		if n.Joined != 0 {
 			joined = append(joined, n.Account)
-		} else if n.Waits() {
+		} else if n.AwaitsLink() {
 			waiting = append(waiting, n.Account)
 		}
 	}

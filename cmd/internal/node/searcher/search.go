@@ -14,7 +14,7 @@ import (
 var _ tickets.Finder = (*Service)(nil)
 
 // scopeKinds lists the kinds of documents in each scope. Any other scope includes all kinds.
-var scopeKinds = map[desk.FindScope][]search.Kind{
+var scopeKinds = map[desk.SearchScope][]search.Kind{
 	desk.ScopeTranscripts: {search.Chat},
 	desk.ScopeChats:       {search.Chat, search.ChatMessage},
 	desk.ScopeTickets:     {search.Ticket, search.Entry},
@@ -37,7 +37,7 @@ func (*Service) ForRequest(ctx context.Context) context.Context { return search.
 
 // Count implements tickets.Finder. It returns no patron's text, so it is not audited.
 func (s *Service) Count(
-	ctx context.Context, actor desk.Actor, scope desk.FindScope, query string,
+	ctx context.Context, actor desk.Actor, scope desk.SearchScope, query string,
 ) (desk.SearchResults, error) {
 	found, err := s.find(ctx, actor, query, desk.SearchOptions{Scope: scope, Limit: 1, ByDate: true, Facets: true})
 	return desk.SearchResults{Total: found.Total, Facets: found.Facets, FAQs: found.FAQs, Partial: found.Partial}, err

@@ -164,7 +164,7 @@ func TestKeptEventsAreThoseOfTheTopic(t *testing.T) {
 		for _, topic := range topics {
 			for _, who := range actors {
 				want, refusal := desk.EventsAfter(state, who, topic, after, len(events))
-				got, err := desk.PermittedEvents(state, who, topic, topic.Pick(events[11:], len(events)))
+				got, err := desk.PermittedEvents(state, who, topic, topic.Filter(events[11:], len(events)))
 				if fmt.Sprint(got, err) != fmt.Sprint(want.Events, refusal) {
 					t.Fatalf("%+v, %+v: got %v, %v; want %v, %v", who, topic, got, err, want.Events, refusal)
 				}

@@ -204,13 +204,13 @@ func (s *simulation) chatGenerators() []generator {
 		}},
 		{1, byStaff, func() desk.Command {
 			held := s.heldText()
-			return &desk.SendHeld{Chat: held.Chat, N: held.N, Holding: s.flip()}
+			return &desk.SendHeldText{Chat: held.Chat, N: held.N, Holding: s.flip()}
 		}},
 		{1, byStaff, func() desk.Command {
 			held := s.heldText()
-			return &desk.DropHeld{Chat: held.Chat, N: held.N}
+			return &desk.DiscardHeldText{Chat: held.Chat, N: held.N}
 		}},
-		{1, byStaff, func() desk.Command { return &desk.DisplaceHeld{Chat: s.heldText().Chat} }},
+		{1, byStaff, func() desk.Command { return &desk.SetAsideHeldText{Chat: s.heldText().Chat} }},
 		{1, byStaff, func() desk.Command {
 			return &desk.RecordCorrection{Chat: s.heldText().Chat, ID: maybe(s, s.id()), Of: s.id()}
 		}},
@@ -243,7 +243,7 @@ func (s *simulation) chatGenerators() []generator {
 			return &desk.SetContact{Chat: s.chat(), Name: maybe(s, s.name()), Email: s.email()}
 		}},
 		{1, byStaff, func() desk.Command {
-			chat := s.chatWhere(func(c *desk.Chat) bool { return c.TakesCode() == nil })
+			chat := s.chatWhere(func(c *desk.Chat) bool { return c.CheckCanSendCode() == nil })
 			return &desk.SendAddressCode{
 				Chat:  chat.Number,
 				Email: chat.Email,
@@ -285,7 +285,7 @@ func (s *simulation) handoverGenerators() []generator {
 		{5, byLead, func() desk.Command { return &desk.AnswerHelpCall{Chat: pickAny[desk.UrgentChat](s).Chat} }},
 		{1, byLead, func() desk.Command { return &desk.ResolveUrgent{Chat: pickAny[desk.UrgentChat](s).Chat} }},
 		{1, byNode, func() desk.Command {
-			return &desk.ReportHelp{
+			return &desk.ReportHelpCall{
 				Chat:      pickAny[desk.UrgentChat](s).Chat,
 				Recipient: desk.HelpRecipient{Staff: maybe(s, s.account), By: "mail"},
 			}
@@ -344,7 +344,7 @@ func (s *simulation) wrapUpGenerators() []generator {
 			}
 		}),
 		{5, byStaff, func() desk.Command {
-			chat := s.chatWhere(func(c *desk.Chat) bool { return c.NeedsWrapUp() || c.Deserted() })
+			chat := s.chatWhere(func(c *desk.Chat) bool { return c.NeedsWrapUp() || c.ClaimedWithoutPatron() })
 			s.account = chat.Owner
 			return &desk.FollowUpChat{Chat: chat.Number, Tags: s.tags()}
 		}},

@@ -27,7 +27,7 @@ func (s *simulation) setCustomField() desk.Command {
 			Label:     rarely(s, "Level"),
 			Choices:   oneOf(s, nil, []string{"one", "two"}, []string{"one", "three"}),
 			Required:  s.chance(10),
-			HoldsName: maybe(s, oneOf(s, desk.NameYes, desk.NameNo)),
+			HoldsName: maybe(s, oneOf(s, desk.PersonNameYes, desk.PersonNameNo)),
 			Multiline: s.chance(10),
 			Ask:       maybe(s, oneOf(s, desk.AskInWidget, desk.AskOnForm)),
 			Levels:    rarely(s, []desk.OptionLevel{{Option: "one", Level: 2}}),

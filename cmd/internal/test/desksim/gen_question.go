@@ -11,7 +11,7 @@ func (s *simulation) channel() desk.Channel {
 func (s *simulation) questionDetails() desk.QuestionDetails {
 	return desk.QuestionDetails{
 		Fields:       someOf(s, desk.FieldValue{Name: "effort", Value: maybe(s, s.id())}),
-		Spent:        oneOf(s, 0, desk.SpentShort, desk.SpentLong),
+		Spent:        oneOf(s, 0, desk.TimeSpentShort, desk.TimeSpentLong),
 		Consultation: s.flip(),
 	}
 }

@@ -74,7 +74,7 @@ func (s *simulation) reviewAndSendDraft() {
 	if t := s.thread(d.Ticket); s.reader().NeedsRecipients(t, &d) {
 		send.To = t.Email
 	}
-	s.do(actor, &desk.MarkTicketRead{Ticket: d.Ticket, Named: s.reader().DraftGoesTo(s.thread(d.Ticket), &d), Draft: d.Version})
+	s.do(actor, &desk.MarkTicketRead{Ticket: d.Ticket, Named: s.reader().DraftRecipients(s.thread(d.Ticket), &d), Draft: d.Version})
 	s.sendAndMaybeUndo(actor, send)
 }
 

@@ -24,7 +24,7 @@ func (s *simulation) show() desk.PresenceShow {
 	if s.chance(70) {
 		return desk.ShowOnline
 	}
-	return oneOf(s, desk.NoShow, desk.ShowChat, desk.ShowAway, desk.ShowXA, desk.ShowDND)
+	return oneOf(s, desk.ShowNone, desk.ShowChat, desk.ShowAway, desk.ShowXA, desk.ShowDND)
 }
 
 func (s *simulation) openCalendar(department string) desk.Calendar {
@@ -161,7 +161,7 @@ func (s *simulation) shiftGenerators() []generator {
 		{5, byStaff, func() desk.Command {
 			offer := pickAny[desk.ShiftOffer](s)
 			s.account = oneOf(s, offer.To, offer.To, offer.Give.Staff)
-			return &desk.AnswerShift{Department: offer.Department, Give: offer.Give, Take: s.flip()}
+			return &desk.AnswerShiftOffer{Department: offer.Department, Give: offer.Give, Take: s.flip()}
 		}},
 	}
 }

@@ -227,7 +227,7 @@ func (s *simulation) triageGenerators() []generator {
 		{1, byStaff, func() desk.Command { return &desk.LinkTickets{Ticket: s.ticket(), Other: s.ticket()} }},
 
 		{1, byStaff, func() desk.Command {
-			s.noTarget = len(s.reader().Overlooked()) == 0
+			s.noTarget = len(s.reader().OverlookedTickets()) == 0
 			return &desk.DismissOverlooked{}
 		}},
 		{1, byStaff, func() desk.Command {

@@ -92,7 +92,7 @@ func (s *simulation) xmppGenerators() []generator {
 				Refuse:  s.chance(20),
 			}
 		}},
-		{1, byNode, func() desk.Command { return &desk.AwaitAddress{Account: s.account} }},
+		{1, byNode, func() desk.Command { return &desk.RecordUnlinkedJID{Account: s.account} }},
 		{3, byNode, func() desk.Command {
 			return &desk.RecordSubscription{
 				Account:      s.account,

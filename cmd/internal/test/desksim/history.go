@@ -137,7 +137,7 @@ func (s *simulation) report() string {
 func isRoutine(e Entry) bool {
 	switch x := e.Envelope.Command.(type) {
 	case *desk.FireTimer:
-		return slices.Contains([]desk.TimerKind{desk.TimerMissedList, desk.TimerDuty, desk.TimerAbsent, desk.TimerRing, desk.TimerRingAck}, x.Timer.Kind)
+		return slices.Contains([]desk.TimerKind{desk.TimerMissedList, desk.TimerDuty, desk.TimerStaffReconnect, desk.TimerRing, desk.TimerRingAck}, x.Timer.Kind)
 	case *desk.ComposeMail, *desk.ClaimMail, *desk.MailDataSent, *desk.CloseSession:
 		return true
 	}

@@ -42,7 +42,7 @@ func (p *draftAudience) after(o outcome) {
 				return p.chosen != nil && !hasAddress(p.chosen[stored.Account], address)
 			})
 
-			to := rd.DraftGoesTo(p.s.storedTicket(t.Number), d)
+			to := rd.DraftRecipients(p.s.storedTicket(t.Number), d)
 			for _, n := range append([]uint64{t.Number}, t.Parts...) {
 				isRequester := func(address string) bool { return desk.SameAddress(address, p.s.storedTicket(n).Email) }
 				if slices.ContainsFunc(to, isRequester) && !slices.ContainsFunc(intended, isRequester) {

@@ -109,7 +109,7 @@ type personReports struct {
 	chats   []uint64               // exported
 	entries map[desk.EntryRef]bool // exported
 
-	exportReview, erasureReview []desk.JointEntry
+	exportReview, erasureReview []desk.MergedPatronsEntry
 }
 
 func (p *erasedAlone) readReports(email string) personReports {
@@ -164,7 +164,7 @@ func (p *erasedAlone) expectEntry(e *desk.TicketEntry, email string, got personR
 
 	assertIn("export", got.entries[at], want.exported)
 	if !want.exported { // their own message may be in a forward that is listed
-		covers := func(j desk.JointEntry) bool { return j.Entry == at || j.Forward == e.Ticket }
+		covers := func(j desk.MergedPatronsEntry) bool { return j.Entry == at || j.Forward == e.Ticket }
 		assertIn("export's review list", slices.ContainsFunc(got.exportReview, covers), want.joint)
 		assertIn("erasure's review list", slices.ContainsFunc(got.erasureReview, covers), want.joint && !want.erased)
 	}
@@ -175,13 +175,13 @@ func (p *erasedAlone) expectFiles(e *desk.TicketEntry, email string) {
 	if e.Blob != "" && len(matching(s, func(o *desk.TicketEntry) bool { return o.Blob == e.Blob })) > 1 {
 		return // another entry may keep the same content
 	}
-	if e.Blob != "" && e.KnownTo(email) {
+	if e.Blob != "" && e.HasSenderOrRecipient(email) {
 		p.goneFiles = append(p.goneFiles, e.Blob)
 	}
 	for i := range e.Files {
 		if e.Email == email {
 			p.goneFiles = append(p.goneFiles, e.FileSource(i).Hash)
-		} else if e.KnownTo(email) && !s.model.owners.verdict(email, e).exported && len(matching[desk.Library](s, nil)) > 1 {
+		} else if e.HasSenderOrRecipient(email) && !s.model.owners.verdict(email, e).exported && len(matching[desk.Library](s, nil)) > 1 {
 			s.reached[erasedAlonePromise]++ // only the hardest case counts
 		}
 	}

@@ -81,7 +81,7 @@ func (p *omittedCc) recordOmissions(o outcome, e *desk.TicketEntry) {
 		}
 
 		for _, address := range t.Cc {
-			if !e.KnownTo(address) {
+			if !e.HasSenderOrRecipient(address) {
 				p.omitted = append(p.omitted, omission{t.Number, t.Email, address})
 			}
 		}

@@ -77,7 +77,7 @@ func (p *rightParty) before(request desk.Request) {
 		p.pending = grant{fmt.Sprint(x.Mail.Text, x.Files), s.storedTicket(x.Ticket).Ticked()}
 	case *desk.ResendEntry:
 		at := entryRef(x.Ticket, x.Entry)
-		to, _ := s.reader().ResendGoesTo(s.storedEntry(at)) // the button shows them
+		to, _ := s.reader().ResendRecipients(s.storedEntry(at)) // the button shows them
 		p.pending = grant{s.content(at), to}
 	case *desk.FireTimer:
 		if x.Timer.Kind == desk.TimerAnswer {
@@ -100,7 +100,7 @@ func (p *rightParty) before(request desk.Request) {
 func (p *rightParty) replyGrant(x *desk.ReplyTicket, files []string) grant {
 	to := x.To
 	if t, err := p.s.reader().Ticket(x.Ticket); err == nil && len(to) == 0 {
-		to = p.s.reader().AnswerGoesTo(t)
+		to = p.s.reader().DefaultReplyRecipients(t)
 	}
 	return grant{x.Text + p.fileNames(files) + p.included[x.Ticket], slices.Concat(to, x.Cc)}
 }

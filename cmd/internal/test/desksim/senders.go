@@ -50,7 +50,7 @@ func (s *simulation) content(ref desk.EntryRef) string {
 		parts = append(parts, f.Name)
 	}
 
-	if copied := r.UnsentCopy(s.storedTicket(e.Ticket), e.N); copied != nil {
+	if copied := r.UnsentForwardEntry(s.storedTicket(e.Ticket), e.N); copied != nil {
 		parts = append(parts, copied.Text)
 		for _, f := range copied.Copied {
 			parts = append(parts, f.Name)

@@ -122,7 +122,7 @@ func (p *Pages) browsers(rd desk.Reader, who *session.Identity) (out []browserRo
 			continue
 		}
 
-		row := browserRow{s, cmp.Or(rd.Browser(s), "A browser"), s.Hash == who.Session}
+		row := browserRow{s, cmp.Or(rd.BrowserName(s), "A browser"), s.Hash == who.Session}
 		if row.IsCurrent {
 			out = slices.Insert(out, 0, row)
 		} else {

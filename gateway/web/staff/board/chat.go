@@ -100,7 +100,7 @@ func (b *Board) readMessage(r desk.Reader, m *desk.ChatMessage, me string) (x ch
 		Redacted: m.Redacted,
 
 		CardMasked: m.CardMasked,
-		Removable:  r.Removable(m),
+		Removable:  r.IsRemovableMessage(m),
 	}
 
 	if m.By != "" {
@@ -167,7 +167,7 @@ func readChat(r desk.Reader, number uint64, who *session.Identity, now desk.Time
 		Lines:      chat.MessageCount,
 	}
 
-	state.foreign = chat.ForeignTo(who.Account)
+	state.foreign = chat.IsNonParticipant(who.Account)
 	state.Writable = chat.State == desk.Claimed && (state.Mine || slices.Contains(chat.Joined, who.Account))
 	state.Owner = name(chat.Owner)
 	for _, a := range chat.Helpers() {
@@ -196,7 +196,7 @@ func fieldValues(d *desk.Department, chat *desk.Chat) (out []fieldValue) {
 			out = append(out, fieldValue{Label: f.Title(), Value: value})
 		}
 	}
-	for _, v := range d.ForeignValues(chat.Fields) {
+	for _, v := range d.ValuesFromOtherDepartments(chat.Fields) {
 		out = append(out, fieldValue{Label: v.Name, Value: v.Value})
 	}
 	return out
@@ -233,7 +233,7 @@ func (s *chatState) readRelated(r desk.Reader, chat *desk.Chat, now desk.Time) e
 	if u := session.OrNil(r.Urgent(chat.Number)); u != nil {
 		s.Urgent = console.DescribeUrgentChat(r, u)
 	}
-	if held := session.OrNil(r.HeldText(chat.Number)); held != nil && now.Sub(held.At) <= r.Timeout(desk.TimeoutHeld) {
+	if held := session.OrNil(r.HeldText(chat.Number)); held != nil && now.Sub(held.At) <= r.Timeout(desk.TimeoutHeldText) {
 		s.Held = held.Text
 	}
 	for _, held := range r.EarlierHeldTexts(chat.Number, now) {

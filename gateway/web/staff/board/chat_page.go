@@ -72,7 +72,7 @@ func (b *Board) ChatPage(w http.ResponseWriter, r *http.Request, who *session.Id
 			c.AnswerInNote = answerInNoteWarning(rd, n, who.Account) != ""
 			c.undoable = b.Now() <= max(rd.UndoDeadline(chat), c.Head.MailAt)
 			c.Restorable = c.undoable && chat.Restorable() && who.Role >= desk.RoleOperator
-			if rd.SeesRating(chat) {
+			if rd.CanSeeRating(chat) {
 				c.Score = chat.Score
 				c.Comment = chat.Comment
 			}
@@ -146,10 +146,10 @@ func (b *Board) Type(w http.ResponseWriter, r *http.Request, who *session.Identi
 	return b.showAnswer(w, r, who, a, n)
 }
 
-// DropHeld handles POST /chats/{chat}/drop, which discards the user's held message.
+// DiscardHeldText handles POST /chats/{chat}/drop, which discards the user's held message.
 func (b *Board) DropHeld(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
 	held, _ := strconv.ParseUint(r.PostFormValue("held"), 10, 64) // absent for the current one
-	return b.Perform(w, r, who, &desk.DropHeld{Chat: n, N: held}, session.ChatURL(n), "Message discarded.")
+	return b.Perform(w, r, who, &desk.DiscardHeldText{Chat: n, N: held}, session.ChatURL(n), "Message discarded.")
 }
 
 // commandFormData is the template data for a command's form.

@@ -48,7 +48,7 @@ func TestBrowserHeldTextEnds(t *testing.T) {
 		open(mia)
 		open(leo)
 		s.WaitFor(`$("#held").hidden && $("#pane-text").value === "` + left + `"`)
-		_, err := v.Store.Do(t.Context(), desk.Request{Actor: desk.StaffActor("ana", ""), Command: &desk.SendHeld{Chat: leo}})
+		_, err := v.Store.Do(t.Context(), desk.Request{Actor: desk.StaffActor("ana", ""), Command: &desk.SendHeldText{Chat: leo}})
 		if !errors.Is(err, &desk.Error{Code: desk.NotFound}) {
 			t.Errorf("sending the held text after %s: error = %v, want NotFound", button, err)
 		}

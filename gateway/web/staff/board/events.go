@@ -194,7 +194,7 @@ func (feed *eventFeed) run(ctx context.Context, after desk.Cursor, recall []uint
 // showName returns the wire name of an availability. See parseShow.
 func showName(s desk.PresenceShow) string {
 	switch s {
-	case desk.NoShow:
+	case desk.ShowNone:
 		return "off"
 	case desk.ShowAway, desk.ShowXA, desk.ShowDND:
 		return "away"

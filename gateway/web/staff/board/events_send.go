@@ -168,7 +168,7 @@ func (feed *eventFeed) sendChatMessage(ctx context.Context, e desk.Event) error 
 // sendRing sends a ring for a chat that is still waiting.
 func (feed *eventFeed) sendRing(ctx context.Context, e desk.Event, replayed bool) error {
 	// Practice chats ring even for offline staff, since that is when they practise.
-	off := feed.client.session.currentShow() == desk.NoShow && e.Department != desk.PracticeDepartment
+	off := feed.client.session.currentShow() == desk.ShowNone && e.Department != desk.PracticeDepartment
 	if replayed || !feed.inAudience(e) || off {
 		return nil
 	}

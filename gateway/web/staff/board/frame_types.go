@@ -101,7 +101,7 @@ func (c *client) handleShow(ctx context.Context, f clientFrame) error {
 		c.board.presence.forget(c.session)
 		c.conn.Close(websocket.StatusTryAgainLater, "session")
 	}
-	if err == nil && show != desk.NoShow {
+	if err == nil && show != desk.ShowNone {
 		activity.Record(ctx, c.board.Store, c.actor())
 	}
 	return err

@@ -59,7 +59,7 @@ func (feed *eventFeed) sendHeld(ctx context.Context) error {
 func heldFrame(r desk.Reader, now desk.Time) serverFrame {
 	frame := serverFrame{Type: "held", Seq: r.Cursor().Seq, At: now}
 	for _, t := range r.HeldTexts(now) {
-		expires := t.At.Add(r.Timeout(desk.TimeoutHeld))
+		expires := t.At.Add(r.Timeout(desk.TimeoutHeldText))
 		frame.Held = append(frame.Held, heldText{Chat: t.Chat, ID: t.ID, Text: t.Text, At: t.At, Expires: expires})
 	}
 	return frame

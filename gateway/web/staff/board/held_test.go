@@ -101,8 +101,8 @@ func TestBrowserEndedHeldTextIsNotQuoted(t *testing.T) {
 		{"edited here", false, func(s *stafftest.Screen, _ uint64) { s.Click("#held-edit") }},
 		{"sent in another tab", false, inOtherTab("#held-send")},
 		{"discarded in another tab", false, inOtherTab("#held-drop")},
-		{"sent while away", true, func(s *stafftest.Screen, chat uint64) { s.Live.Do("ana", &desk.SendHeld{Chat: chat}) }},
-		{"discarded while away", true, func(s *stafftest.Screen, chat uint64) { s.Live.Do("ana", &desk.DropHeld{Chat: chat}) }},
+		{"sent while away", true, func(s *stafftest.Screen, chat uint64) { s.Live.Do("ana", &desk.SendHeldText{Chat: chat}) }},
+		{"discarded while away", true, func(s *stafftest.Screen, chat uint64) { s.Live.Do("ana", &desk.DiscardHeldText{Chat: chat}) }},
 	}
 
 	for _, row := range rows {
@@ -147,7 +147,7 @@ func TestBrowserHeldTextIsQuotedWhenItsChatLeaves(t *testing.T) {
 	waitForNotSent(s, notSent(mia, "One more thing"), notSent(mia, "And another"))
 	s.WaitFor(`$("#pane-text").value === ""`)
 
-	v.Do("ana", &desk.DropHeld{Chat: mia})
+	v.Do("ana", &desk.DiscardHeldText{Chat: mia})
 	waitForNotSent(s, notSent(mia, "One more thing"))
 
 	v.Do("ana", &desk.HoldText{Chat: leo, Text: "Forgotten", Why: "slip"})

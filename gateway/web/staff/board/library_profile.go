@@ -63,7 +63,7 @@ func (b *Board) LibraryProfilePage(w http.ResponseWriter, r *http.Request, who *
 			Confirmed: b.MomentIn(rota.LibraryZone(rd, l), l.ProfileConfirmed),
 		}
 
-		c.Mine = rd.WritesFAQs(l.ID) // confirming needs the same permission as editing FAQs
+		c.Mine = rd.CanWriteFAQs(l.ID) // confirming needs the same permission as editing FAQs
 		return nil
 	})
 	if err != nil {

@@ -283,7 +283,7 @@ func (e *entry) anonymize() *entry {
 	base.Page = ""
 	base.Text = "A partner’s patron, in " + locale.Get(e.chat.Locale).English + ". Claim the chat to read the question."
 
-	x := &entry{chat: e.chat.Unnamed(), base: &base}
+	x := &entry{chat: e.chat.WithoutPatronDetails(), base: &base}
 	if e.ringing != nil {
 		ringing := base
 		ringing.Rings = e.ringing.Rings
@@ -295,7 +295,7 @@ func (e *entry) anonymize() *entry {
 
 // readEntry builds the entry for a chat that is waiting, claimed or still to be wrapped up.
 func readEntry(r desk.Reader, chat *desk.Chat, d *desk.Department) (*entry, error) {
-	e := &entry{chat: chat, object: r.ObjectOf(chat, d), first: session.OrNil(r.ChatMessage(chat.Number, 1))}
+	e := &entry{chat: chat, object: r.AccessObjectOf(chat, d), first: session.OrNil(r.ChatMessage(chat.Number, 1))}
 	name := console.PublicNames(r)
 	base := row{
 		Chat:       chat.Number,

@@ -129,7 +129,7 @@ func messageFrame(r desk.Reader, e desk.Event) serverFrame {
 		By:    console.PublicNames(r)(m.From),
 		From:  m.From,
 		Text:  m.Body,
-		Chat:  m.AskedAbout(),
+		Chat:  m.ReferencedChat(),
 		Waits: true,
 	}
 

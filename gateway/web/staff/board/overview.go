@@ -257,7 +257,7 @@ func (v overviewReader) addChat(chat *desk.Chat) error {
 	o := v.o
 	wrapUp := chat.NeedsWrapUp()
 	if chat.List() == desk.Missed || (chat.State == desk.Claimed && chat.Unreachable()) {
-		o.missed.add(chat, v.r.ObjectOf(chat, nil))
+		o.missed.add(chat, v.r.AccessObjectOf(chat, nil))
 	}
 	if chat.State != desk.Waiting && chat.State != desk.Claimed && !wrapUp {
 		return nil

@@ -80,13 +80,13 @@ func (s *presence) connect(ctx context.Context, account string, remembered desk.
 
 	p.mu.Lock()
 	opened := p.opened
-	undecided := p.show == desk.NoShow && !p.choseOffline
+	undecided := p.show == desk.ShowNone && !p.choseOffline
 	p.mu.Unlock()
 
 	switch {
 	case !opened:
 		err = s.open(ctx, p, remembered)
-	case undecided && remembered != desk.NoShow:
+	case undecided && remembered != desk.ShowNone:
 		err = s.commitShow(ctx, p, remembered)
 	}
 
@@ -133,7 +133,7 @@ func (s *presence) open(ctx context.Context, p *pageSession, remembered desk.Pre
 		return err
 	}
 
-	if remembered == desk.NoShow { // a page opened from a push notification continues the shift
+	if remembered == desk.ShowNone { // a page opened from a push notification continues the shift
 		remembered, err = desk.Get(ctx, s.store, p.actor, desk.Reader.StandbyShow)
 		if err != nil {
 			return err
@@ -142,13 +142,13 @@ func (s *presence) open(ctx context.Context, p *pageSession, remembered desk.Pre
 
 	var newest desk.Time
 	for _, o := range others {
-		if o.Show != desk.NoShow && o.Changed >= newest {
+		if o.Show != desk.ShowNone && o.Changed >= newest {
 			remembered = o.Show
 			newest = o.Changed
 		}
 	}
 
-	// Commit even NoShow: doing so reattaches the user's chats that were about to ring again.
+	// Commit even ShowNone: doing so reattaches the user's chats that were about to ring again.
 	if err := s.commitShow(ctx, p, remembered); err != nil {
 		return err
 	}
@@ -264,7 +264,7 @@ func (s *presence) setShow(ctx context.Context, p *pageSession, show desk.Presen
 
 	p.mu.Lock()
 	same := p.show == show
-	p.choseOffline = show == desk.NoShow
+	p.choseOffline = show == desk.ShowNone
 	p.mu.Unlock()
 	if same {
 		return nil
@@ -288,7 +288,7 @@ func (p *pageSession) showChanged(show desk.PresenceShow, seq uint64) {
 	if seq >= p.showSeq {
 		p.show = show
 		p.showSeq = seq
-		p.choseOffline = p.choseOffline && show == desk.NoShow
+		p.choseOffline = p.choseOffline && show == desk.ShowNone
 	}
 }
 

@@ -48,7 +48,7 @@ func (s *presence) commitPosition(ctx context.Context, p *pageSession) {
 
 	request := desk.Request{Actor: desk.NodeActor(s.node), Command: &desk.AdvanceWebReadPosition{Account: p.account, Seq: seq}}
 	_, err := s.store.Do(ctx, request)
-	if desk.Undecided(err) {
+	if desk.IsOutcomeUnknown(err) {
 		return
 	}
 

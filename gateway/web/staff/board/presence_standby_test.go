@@ -31,12 +31,12 @@ func TestNewPageContinuesStandby(t *testing.T) {
 		t.Errorf("with the page closed: got %q, want on", got)
 	}
 
-	page := s.open(s.two, desk.NoShow)
+	page := s.open(s.two, desk.ShowNone)
 	if got := page.currentShow(); got != desk.ShowOnline {
 		t.Errorf("on a new page: got %q, want online", got)
 	}
 
-	if err := s.two.setShow(t.Context(), page, desk.NoShow); err != nil {
+	if err := s.two.setShow(t.Context(), page, desk.ShowNone); err != nil {
 		t.Fatal(err)
 	}
 	s.leave(s.two, page)

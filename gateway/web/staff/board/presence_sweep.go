@@ -89,7 +89,7 @@ func (s *presence) expire(p *pageSession, grace time.Duration) bool {
 // closeSession ends a session on the desk. Without a quorum it is tried again in the next sweep.
 func (s *presence) closeSession(ctx context.Context, p *pageSession) {
 	_, err := s.store.Do(ctx, desk.Request{Actor: desk.NodeActor(s.node), Command: &desk.CloseSession{ID: p.id}})
-	if !desk.Undecided(err) || ctx.Err() != nil {
+	if !desk.IsOutcomeUnknown(err) || ctx.Err() != nil {
 		return
 	}
 

@@ -100,10 +100,10 @@ func TestOnlineWhileAnyPageIsOpen(t *testing.T) {
 			t.Fatalf("%s: duty = %s, chat = %s, owner = %q, LostAt = %d; want Ana on duty with her chat", where, s.duty(), chat.State, chat.Owner, chat.LostAt)
 		}
 	}
-	tickets := s.open(s.one, desk.NoShow)
+	tickets := s.open(s.one, desk.ShowNone)
 	s.leave(s.one, board)
 	still("from the board to the tickets")
-	faqs := s.open(s.two, desk.NoShow)
+	faqs := s.open(s.two, desk.ShowNone)
 	s.leave(s.one, tickets)
 	still("to a page of another node")
 
@@ -115,7 +115,7 @@ func TestOnlineWhileAnyPageIsOpen(t *testing.T) {
 	if !s.chat().OwnerLossNotified {
 		t.Error("the patron was not told of the disconnection")
 	}
-	back := s.open(s.one, desk.NoShow) // a page that remembers nothing
+	back := s.open(s.one, desk.ShowNone) // a page that remembers nothing
 	if chat := s.chat(); chat.LostAt != 0 || chat.OwnerLossNotified {
 		t.Error("the chat is still marked as lost after Ana reconnected")
 	}
@@ -130,11 +130,11 @@ func TestOnlineWhileAnyPageIsOpen(t *testing.T) {
 func TestAvailabilityAppliesToAllPages(t *testing.T) {
 	s := newPresenceFixture(t)
 	here := s.open(s.one, desk.ShowOnline)
-	there := s.open(s.two, desk.NoShow)
+	there := s.open(s.two, desk.ShowNone)
 	for _, c := range []struct {
 		show desk.PresenceShow
 		want desk.DutyState
-	}{{desk.ShowAway, desk.DutyAway}, {desk.NoShow, desk.DutyGone}, {desk.ShowOnline, desk.DutyOn}, {desk.NoShow, desk.DutyGone}} {
+	}{{desk.ShowAway, desk.DutyAway}, {desk.ShowNone, desk.DutyGone}, {desk.ShowOnline, desk.DutyOn}, {desk.ShowNone, desk.DutyGone}} {
 		if err := s.two.setShow(t.Context(), there, c.show); err != nil {
 			t.Fatal(err)
 		}

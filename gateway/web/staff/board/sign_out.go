@@ -125,7 +125,7 @@ func (b *Board) staysConnected(ctx context.Context, who *session.Identity) (bool
 			if o.FrontEnd == desk.WebFrontEnd {
 				return signedIn && o.Live() && o.Node != b.Config.Node
 			}
-			return o.Live() && o.Show != desk.NoShow && o.Priority >= 0
+			return o.Live() && o.Show != desk.ShowNone && o.Priority >= 0
 		}), nil
 	})
 }
@@ -344,7 +344,7 @@ func (b *Board) SignOutWithChats(w http.ResponseWriter, r *http.Request, who *se
 		}
 	}
 
-	if refused, ok := errors.AsType[*desk.Error](err); ok && !desk.Undecided(err) {
+	if refused, ok := errors.AsType[*desk.Error](err); ok && !desk.IsOutcomeUnknown(err) {
 		return b.showSignOutChats(w, r, who, b.signOutError(r.Context(), refused, notesSaved).Err())
 	}
 	return err

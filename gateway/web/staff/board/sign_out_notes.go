@@ -96,7 +96,7 @@ func (b *Board) saveNoteWithFiles(ctx context.Context, in console.Input, text st
 	note := ticketops.Note{Ticket: in.Conversation.Ticket, Text: cmp.Or(strings.TrimSpace(text), "Files from an unsent draft.")}
 	_, _, err := b.Console.Tickets().For(in.Actor, noteRequest{b, in}).Note(ctx, note, files...)
 	refused, ok := errors.AsType[*desk.Error](err)
-	if !ok || desk.Undecided(err) {
+	if !ok || desk.IsOutcomeUnknown(err) {
 		return console.Response{}, err
 	}
 

@@ -23,7 +23,7 @@ func TestEndShiftListsHeldTextOfEveryChatOnce(t *testing.T) {
 	}
 	waiting := v.OpenChat("waiting", "Leo", "Are you open?")
 	v.Do("ana", &desk.HoldText{Chat: waiting, Text: "Held in passing", Why: "slip"})
-	v.Do("ana", &desk.DisplaceHeld{Chat: waiting})
+	v.Do("ana", &desk.SetAsideHeldText{Chat: waiting})
 
 	page := v.As("ana").Get("/sign-out/chats").Text()
 	for _, text := range []string{"Held in the chat of ana", "Held in the chat of ben", "Held in passing"} {

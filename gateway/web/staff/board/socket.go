@@ -194,7 +194,7 @@ func parseShow(word string) (desk.PresenceShow, bool) {
 	case "away":
 		return desk.ShowAway, true
 	case "off":
-		return desk.NoShow, true
+		return desk.ShowNone, true
 	}
 	return "", false
 }
@@ -252,7 +252,7 @@ func (c *client) execute(ctx context.Context, f clientFrame) (*answer, error) {
 	case "decline":
 		return c.commit(ctx, key, &desk.DeclineRing{Chat: f.Chat})
 	case "drop":
-		return c.commit(ctx, key, &desk.DropHeld{Chat: f.Chat, N: f.Held})
+		return c.commit(ctx, key, &desk.DiscardHeldText{Chat: f.Chat, N: f.Held})
 	case "mark":
 		return c.markNoticesRead(ctx, f)
 	case "tell":
@@ -271,7 +271,7 @@ const maxDutySeconds = 1 << 20
 // commit commits a command that has no console equivalent.
 func (c *client) commit(ctx context.Context, key desk.IdempotencyKey, command desk.Command) (*answer, error) {
 	result, err := c.board.Do(ctx, c.actor(), key, command)
-	if refused, ok := errors.AsType[*desk.Error](err); ok && !desk.Undecided(err) {
+	if refused, ok := errors.AsType[*desk.Error](err); ok && !desk.IsOutcomeUnknown(err) {
 		return &answer{Refused: string(refused.Code), Text: wording.RefusalSentence(refused)}, nil
 	}
 	return &answer{Seq: result.Seq, Chat: result.Chat}, err

@@ -58,7 +58,7 @@ func (b *Board) readWrapUps(rd desk.Reader, account string) wrapUpList {
 // wrapsUpEarly reports whether an open chat's patron has left, rather than briefly lost the connection.
 func wrapsUpEarly(rd desk.Reader, chat *desk.Chat) bool {
 	left, _, _, _ := rd.RepliesByMail(chat.Number)
-	return left && chat.Deserted()
+	return left && chat.ClaimedWithoutPatron()
 }
 
 // offersWrapUp reports whether a chat shows the Answered and Needs follow-up buttons.
@@ -81,13 +81,13 @@ func (b *Board) readWrapUp(rd desk.Reader, chat *desk.Chat) wrapUpRow {
 	ended := cmp.Or(chat.ClosedAt, chat.Detached)
 	row := wrapUpRow{
 		Chat:     chat,
-		Question: excerpt(rd.Question(chat)),
+		Question: excerpt(rd.WaitingQuestion(chat)),
 		Last:     lastMessage(rd, chat),
 		Reason:   "Timed out",
 		Ended:    b.MomentFor(rd, chat.Department, ended),
 		Danger:   danger.FlagsChat(rd, chat),
 	}
-	if chat.Deserted() || (chat.Detached != 0 && chat.Detached <= ended) {
+	if chat.ClaimedWithoutPatron() || (chat.Detached != 0 && chat.Detached <= ended) {
 		row.Reason = "Patron left"
 	}
 

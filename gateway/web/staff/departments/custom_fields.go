@@ -181,7 +181,7 @@ func parseFieldForm(r *http.Request, change *adminops.FieldChange) fieldForm {
 	typed.Multiline = r.PostFormValue("multiline") != ""
 	change.Multiline = &typed.Multiline
 	if r.PostForm.Has("holds_name") {
-		typed.HoldsName = desk.NameChoice(r.PostFormValue("holds_name"))
+		typed.HoldsName = desk.PersonNameFlag(r.PostFormValue("holds_name"))
 		change.HoldsName = &typed.HoldsName
 	}
 	if r.PostForm.Has("ask") {

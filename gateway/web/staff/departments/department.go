@@ -109,7 +109,7 @@ func (p *Pages) showDepartment(
 		if formErr == nil {
 			data.Special = rd.SpecialHours(dept.ID)
 			data.SpecialDays = rota.SpecialHoursOf(rd, dept.ID)
-			_, data.SpecialError = rota.ParseSpecial(data.Special)
+			_, data.SpecialError = rota.ParseSpecialHours(data.Special)
 		}
 
 		data.AnsweredBy = form.DepartmentChoices(rd.DepartmentNames(), dept.AnsweredBy...)

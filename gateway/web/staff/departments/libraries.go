@@ -81,7 +81,7 @@ func (p *Pages) showLibraries(
 				taken[id] = true
 				x.Has = append(x.Has, names(id)+" ("+id+")")
 			}
-			if rd.WritesFAQs(l.ID) {
+			if rd.CanWriteFAQs(l.ID) {
 				data.Libraries = append(data.Libraries, x)
 			}
 		}
@@ -138,7 +138,7 @@ func (p *Pages) LibraryPage(w http.ResponseWriter, r *http.Request, who *session
 func (p *Pages) OwnLibrary(r *http.Request, who *session.Identity) (*desk.Library, error) {
 	return desk.Read(r.Context(), p, who.Actor, func(rd desk.Reader) (*desk.Library, error) {
 		l, err := rd.Library(r.PathValue("id"))
-		if err == nil && !rd.WritesFAQs(l.ID) {
+		if err == nil && !rd.CanWriteFAQs(l.ID) {
 			return nil, &desk.Error{Code: desk.NotAllowed}
 		}
 		return l, err

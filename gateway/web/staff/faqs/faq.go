@@ -277,7 +277,7 @@ func (p *Pages) SetFAQ(w http.ResponseWriter, r *http.Request, who *session.Iden
 func (p *Pages) showFAQConflict(
 	w http.ResponseWriter, r *http.Request, who *session.Identity, f faqForm, current *desk.FAQ,
 ) error {
-	mayWrite, err := desk.Get(r.Context(), p, who.Actor, func(rd desk.Reader) bool { return rd.WritesFAQs(current.Library) })
+	mayWrite, err := desk.Get(r.Context(), p, who.Actor, func(rd desk.Reader) bool { return rd.CanWriteFAQs(current.Library) })
 	if err != nil {
 		return err
 	}

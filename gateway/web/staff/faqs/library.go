@@ -16,7 +16,7 @@ import (
 func (data *faqData) readLibraries(rd desk.Reader) {
 	all := rd.Libraries()
 	if data.FAQ != nil {
-		data.MayWrite = data.MayWrite && rd.WritesFAQs(data.FAQ.Library)
+		data.MayWrite = data.MayWrite && rd.CanWriteFAQs(data.FAQ.Library)
 	}
 	if len(all) == 0 && data.Form.Library == "" {
 		return
@@ -34,7 +34,7 @@ func (data *faqData) readLibraries(rd desk.Reader) {
 
 	for _, c := range choices {
 		c.On = c.Value == data.Form.Library
-		if rd.WritesFAQs(c.Value) {
+		if rd.CanWriteFAQs(c.Value) {
 			data.Libraries = append(data.Libraries, c)
 		}
 	}

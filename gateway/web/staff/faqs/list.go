@@ -246,7 +246,7 @@ func (p *Pages) describeFAQs(rd desk.Reader, who *session.Identity, rows []faqRo
 		row := &rows[i]
 		row.OwnerName = ownerName(rd, row.Owner)
 		row.LibraryName = libraryName(row.Library)
-		row.Editable = !row.Proposed && rd.WritesFAQs(row.Library)
+		row.Editable = !row.Proposed && rd.CanWriteFAQs(row.Library)
 		row.ViewCount = wording.Number(int(row.Views))
 		row.Review = reviewLabel(row.ReviewDue, now)
 		row.Overdue = row.DueForReview(desk.TimeOf(now))

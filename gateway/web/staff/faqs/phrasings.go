@@ -138,7 +138,7 @@ func (p *Pages) addMatchingMisses(rd desk.Reader, slug, back string, data *phras
 		if likely := p.searchFAQs(rd, m.Query, 1); len(likely) == 0 || likely[0] != slug {
 			continue
 		}
-		if !rd.DismissedFor(slug, m.Query) {
+		if !rd.IsPhrasingDismissed(slug, m.Query) {
 			data.Rows = append(data.Rows, p.missRow(rd, m, slug, back))
 		}
 	}

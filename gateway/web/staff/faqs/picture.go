@@ -44,7 +44,7 @@ func (p *Pages) renderAnswer(answer string) template.HTML {
 func (p *Pages) missingPictureWarning(r *http.Request, who *session.Identity, answer string) (warning string) {
 	// The save has succeeded, so a failure here only loses the warning.
 	_ = p.View(r.Context(), who.Actor, func(rd desk.Reader) error {
-		for _, id := range desk.Pictures(answer) {
+		for _, id := range desk.PictureIDs(answer) {
 			if f, err := rd.File(id); err != nil || f.Gone() {
 				warning = "A picture in the answer has been deleted. Remove it, or add it again."
 			}

@@ -93,7 +93,7 @@ func (data *proposalData) editorForm(rd desk.Reader, who *session.Identity) *faq
 	if libraries := rd.FAQLibraries(data.Number); len(libraries) > 0 {
 		library = libraries[0]
 	}
-	if !who.Lead() || !rd.WritesFAQs(library) {
+	if !who.Lead() || !rd.CanWriteFAQs(library) {
 		return nil
 	}
 
@@ -148,7 +148,7 @@ func (data *proposalData) readChat(rd desk.Reader) (question string, replies []s
 
 	data.auditKind = desk.AuditChat
 	data.Source = session.ChatURL(chat.Number)
-	if message := rd.Question(chat); message != nil {
+	if message := rd.WaitingQuestion(chat); message != nil {
 		question = message.Body()
 	}
 
@@ -214,7 +214,7 @@ func proposalRows(rd desk.Reader, f faqFilter) (rows []faqRow) {
 		_, library := rd.FAQProposal(proposal.Number)
 		q := &desk.FAQ{Question: proposal.Question, Answer: proposal.Answer, Owner: proposal.By, Library: library}
 		path := "/faq-proposals/"
-		if rd.WritesFAQs(library) {
+		if rd.CanWriteFAQs(library) {
 			path = "/faqs/new?proposal="
 		}
 

@@ -140,7 +140,7 @@ func (p *Pages) readTargets(rd desk.Reader, v *suggestionView, selected string) 
 
 	for i, slug := range slugs {
 		q, err := rd.FAQ(slug)
-		usable := err == nil && q.State == desk.FAQPublished && q.For(libraries) && rd.WritesFAQs(q.Library)
+		usable := err == nil && q.State == desk.FAQPublished && q.For(libraries) && rd.CanWriteFAQs(q.Library)
 		if !usable || slices.Contains(slugs[:i], slug) {
 			continue
 		}

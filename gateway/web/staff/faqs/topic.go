@@ -31,7 +31,7 @@ func readTopicScope(rd desk.Reader, all []*desk.FAQ, f faqFilter) (scope topicSc
 	for _, q := range all {
 		switch {
 		case !faqops.HasTopic(q, f["topic"]) || !library.accepts(q):
-		case rd.WritesFAQs(q.Library):
+		case rd.CanWriteFAQs(q.Library):
 			scope.Editable = append(scope.Editable, q)
 		default:
 			scope.Locked++

@@ -36,7 +36,7 @@ func TestAddressOnTheLibrarysServer(t *testing.T) {
 
 	// A staff member who has written from that JID is listed on the Staff page for confirmation.
 	for _, account := range []string{"ben", "lena"} {
-		l.Do("", &desk.AwaitAddress{Account: account})
+		l.Do("", &desk.RecordUnlinkedJID{Account: account})
 	}
 	v.Get("/people").AssertContains(t, http.StatusOK, "Ben Okoro would like to get chats at ben@library.example", "Is that their account?", "people aren’t connected yet")
 	v.PostAndFollow("/people/ben/address").AssertContains(t, http.StatusOK, "Chats ring for Ben Okoro at ben@library.example.")

@@ -161,7 +161,7 @@ func (f *shiftForm) savedIn(r *http.Request, schedule *desk.Rota) (shift desk.Sh
 	if err != nil {
 		return shift, false
 	}
-	missing, _ := rota.Changes(schedule.Shifts, []desk.Shift{shift})
+	missing, _ := rota.DiffShifts(schedule.Shifts, []desk.Shift{shift})
 	return shift, len(missing) == 0
 }
 

@@ -198,7 +198,7 @@ func (data *rotaData) fillShifts(shifts []desk.Shift, names func(string) string,
 
 // skippedStaff names the staff whose current or future shifts give no cover, because they have left.
 func skippedStaff(rd desk.Reader, schedule *desk.Rota, today desk.Day) string {
-	skips := rd.SkipsShifts(schedule.Department)
+	skips := rd.ShiftSkipFunc(schedule.Department)
 	nameOf := rd.StaffNames()
 
 	var names []string

@@ -128,7 +128,7 @@ func skipDate(shift *desk.Shift, date string) (string, error) {
 	switch {
 	case err != nil || !shift.On(day):
 		return "", form.Invalid("This shift doesn’t take place on that date.", "rota").Err()
-	case len(shift.Except) >= desk.MaxExcept:
+	case len(shift.Except) >= desk.MaxShiftExceptions:
 		return "", form.Invalid("This shift has too many exceptions. Edit it and remove the old ones.", "rota").Err()
 	}
 

@@ -208,7 +208,7 @@ func TestTwoFactorForLDAPUsers(t *testing.T) {
 	const directory = "ldaps://ldap.university.example"
 	u := newUniversity(t, signon.Rules{Default: desk.RoleTrainee})
 	u.Service.Directory = func() string { return directory }
-	u.DoAsAdmin(&desk.SetSetting{Setting: desk.Setting{Name: desk.SecondFactorSetting, Value: desk.FactorOfEveryone}})
+	u.DoAsAdmin(&desk.SetSetting{Setting: desk.Setting{Name: desk.SecondFactorSetting, Value: desk.TwoFactorForEveryone}})
 	v := u.Visit()
 	u.authenticate(v, v.Get("/sign-in/provider?next=%2Fdevices"))
 	v.Get("/devices").AssertContains(t, http.StatusOK, "test-user2")

@@ -52,7 +52,7 @@ func TestSensitiveChangesNeedReauthentication(t *testing.T) {
 		"/people/rosa/invite":             {auth.NewAccess, fields("kind", "reset", "show", "1")},
 		"/people/rosa/address":            {auth.NewAccess, fields("address", "eve@x.example")},
 		"/people/ana/second-step":         {auth.NewAccess, fields()},
-		"/settings/sign-in.second-factor": {auth.NewAccess, fields("value", desk.FactorOfAdmins)},
+		"/settings/sign-in.second-factor": {auth.NewAccess, fields("value", desk.TwoFactorForAdmins)},
 	} {
 		t.Run(path, func(t *testing.T) {
 			l := stafftest.NewLibrary(t)

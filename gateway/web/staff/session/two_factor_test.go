@@ -98,7 +98,7 @@ func TestTwoFactorRequiredForAdmins(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	ana := l.As("ana")
 	rosa := l.As("rosa")
-	rosa.Post("/settings/sign-in.second-factor", "value", desk.FactorOfAdmins)
+	rosa.Post("/settings/sign-in.second-factor", "value", desk.TwoFactorForAdmins)
 	rosa.Get("/second-step").AssertContains(t, http.StatusOK, "requires two-factor authentication")
 	if p := rosa.Get("/people"); p.Location() != "/second-step" {
 		t.Errorf("admin without a second factor: got %d to %s, want /second-step", p.Status, p.Location())

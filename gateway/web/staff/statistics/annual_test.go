@@ -22,10 +22,10 @@ func assertAnnualTotals(t *testing.T, l *stafftest.Library, want string) {
 
 func TestLeadsClassifyTopics(t *testing.T) {
 	l := stafftest.NewLibrary(t)
-	l.DoAsAdmin(&desk.SetCustomField{Department: "reference", Field: desk.ReadScale()})
+	l.DoAsAdmin(&desk.SetCustomField{Department: "reference", Field: desk.ReadScalePreset()})
 	at := l.Store.Now()
 	l.DoAsAdmin(&desk.ImportQuestions{Import: "1", Department: "reference", Questions: []desk.RecordedQuestion{
-		{ID: "a", At: at, Channel: desk.ChannelDesk, Tag: "Öffnungszeiten", Spent: desk.SpentShort},
+		{ID: "a", At: at, Channel: desk.ChannelDesk, Tag: "Öffnungszeiten", Spent: desk.TimeSpentShort},
 		{ID: "b", At: at, Channel: desk.ChannelDesk, Tag: "Öffnungszeiten", Fields: []desk.FieldValue{{Name: "read", Value: "3"}}},
 		{ID: "c", At: at, Channel: desk.ChannelPhone, Tag: "=law"},
 		{ID: "d", At: at, Channel: desk.ChannelDesk},

@@ -38,7 +38,7 @@ func newQuestionMaker(l *stafftest.Library) *questionMaker {
 		TagOptional: true,
 		TimeZone:    "Europe/Berlin",
 		Deadline:    45,
-		Fields:      []desk.CustomField{desk.ReadScale()},
+		Fields:      []desk.CustomField{desk.ReadScalePreset()},
 	}})
 	return &questionMaker{Library: l, random: rand.New(rand.NewPCG(7, 8))}
 }

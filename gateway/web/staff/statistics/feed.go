@@ -101,7 +101,7 @@ func readDailyStats(rd desk.Reader, f desk.StatsFilter, row func(...any) error) 
 	return nil
 }
 
-var feedTimeSpent = map[desk.TimeSpent]any{desk.SpentShort: "under_5", desk.SpentMedium: "5_to_15", desk.SpentLong: "over_15"}
+var feedTimeSpent = map[desk.TimeSpent]any{desk.TimeSpentShort: "under_5", desk.TimeSpentMedium: "5_to_15", desk.TimeSpentLong: "over_15"}
 
 func readRecordedStats(rd desk.Reader, f desk.StatsFilter, row func(...any) error) error {
 	return rd.EachRecordedStats(f, func(q desk.QuestionStats) error {

@@ -139,7 +139,7 @@ func (data *statsData) checkFilters(rd desk.Reader) (perPerson bool) {
 
 	for _, v := range departments {
 		if data.Department == "" || data.Department == v.ID {
-			perPerson = perPerson || rd.SeesStaffStats(v.ID)
+			perPerson = perPerson || rd.CanSeeStaffStats(v.ID)
 		}
 	}
 	if data.Staff != "" && !perPerson {

@@ -122,7 +122,7 @@ func (p *Pages) readDeletion(r *http.Request, who *session.Identity, data *detai
 	}
 
 	return p.View(r.Context(), who.Actor, func(rd desk.Reader) error {
-		if years < rd.TextYears() && r.PostFormValue("confirmed") != strconv.Itoa(years) {
+		if years < rd.TextRetentionYears() && r.PostFormValue("confirmed") != strconv.Itoa(years) {
 			cutoff := p.Now().Add(-desk.TextRetention(years))
 			data.Years = years
 			data.Cutoff = cutoff.Std().In(rota.DefaultZone(rd)).Format("2 January 2006")

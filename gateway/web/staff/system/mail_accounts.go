@@ -349,7 +349,7 @@ func mailTestResults(a *desk.MailAccount, f desk.MailTestResult) []mailTestResul
 	fact := func(x desk.MailTestOutcome) string { return [...]string{"unknown", "yes", "no"}[x] }
 	out := []mailTestResult{{"Sending", yesOrNo(f.Sent)}}
 	if !f.Sent {
-		return append(out, mailTestResult{"Receiving", fact(f.Receives())})
+		return append(out, mailTestResult{"Receiving", fact(f.ReceiveOutcome())})
 	}
 
 	out = append(out, mailTestResult{"Receiving", yesOrNo(f.Arrived)},

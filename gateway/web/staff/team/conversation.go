@@ -133,7 +133,7 @@ func directMessages(rd desk.Reader, colleague string, before uint64) iter.Seq[me
 // subjectLink links to the chat or ticket that a message is about, if the user may read it.
 func subjectLink(rd desk.Reader, m *desk.DirectMessage) session.PageLink {
 	chat, ticket := console.MentionedIn(m)
-	chat = max(chat, m.AskedAbout())
+	chat = max(chat, m.ReferencedChat())
 
 	switch {
 	case ticket != 0 && session.OrNil(rd.Ticket(ticket)) != nil:

@@ -117,7 +117,7 @@ func (p Page) Send(w http.ResponseWriter, r *http.Request, who *session.Identity
 	}
 
 	result, err := p.Submit(r, who, cmd)
-	if refused, ok := errors.AsType[*desk.Error](err); ok && !desk.Undecided(err) && !wantsReceipt {
+	if refused, ok := errors.AsType[*desk.Error](err); ok && !desk.IsOutcomeUnknown(err) && !wantsReceipt {
 		return p.show(w, r, who, form.Invalid("Not sent. "+wording.RefusalSentence(refused), "text").Err())
 	}
 	if err != nil {

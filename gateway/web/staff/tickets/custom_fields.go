@@ -42,7 +42,7 @@ func fieldViews(d *desk.Department, values []desk.FieldValue) (out []fieldView) 
 		}
 	}
 
-	for _, v := range d.ForeignValues(values) {
+	for _, v := range d.ValuesFromOtherDepartments(values) {
 		out = append(out, fieldView{Label: v.Name, Value: v.Value})
 	}
 	return out

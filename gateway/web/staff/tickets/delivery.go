@@ -89,7 +89,7 @@ func stoppedText(rd desk.Reader, e *desk.TicketEntry) string {
 
 // failureBadge returns the ticket list's label for a reply that has not reached the patron, or "".
 func failureBadge(rd desk.Reader, t *desk.Ticket) string {
-	if !rd.NotDelivered(t) {
+	if !rd.HasUndeliveredReply(t) {
 		return ""
 	}
 

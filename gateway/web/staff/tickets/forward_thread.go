@@ -151,7 +151,7 @@ func (p *Pages) readCard(rd desk.Reader, host *ticketData, forward *desk.Ticket,
 	t.page = host.page
 	t.Spam = host.Spam
 	t.Draft = readDraft(rd, forward.Number)
-	t.UnsentCopy = rd.UnsentCopy(forward, forward.Entries+1)
+	t.UnsentCopy = rd.UnsentForwardEntry(forward, forward.Entries+1)
 	p.readPeople(rd, t, me)
 	p.readDelivery(rd, t)
 

@@ -211,7 +211,7 @@ func (p *Pages) LookUpPage(w http.ResponseWriter, r *http.Request, who *session.
 		if err != nil {
 			return err
 		}
-		if !chat.Unreached() || chat.Email != "" {
+		if !chat.MissedAndNotBack() || chat.Email != "" {
 			return &desk.Error{Code: desk.Ended}
 		}
 

@@ -165,13 +165,13 @@ func TestOfflineWarningOnlyAfterGoingOffline(t *testing.T) {
 		command  desk.Command
 		warnings int
 	}{
-		{name: "session opens offline", command: &desk.SetShow{ID: id, Show: desk.NoShow}, warnings: 0},
+		{name: "session opens offline", command: &desk.SetShow{ID: id, Show: desk.ShowNone}, warnings: 0},
 		{name: "online", command: &desk.SetShow{ID: id, Show: desk.ShowOnline}, warnings: 0},
-		{name: "offline", command: &desk.SetShow{ID: id, Show: desk.NoShow}, warnings: 1},
-		{name: "still offline", command: &desk.SetShow{ID: id, Show: desk.NoShow}, warnings: 0},
+		{name: "offline", command: &desk.SetShow{ID: id, Show: desk.ShowNone}, warnings: 1},
+		{name: "still offline", command: &desk.SetShow{ID: id, Show: desk.ShowNone}, warnings: 0},
 		{name: "online again", command: &desk.SetShow{ID: id, Show: desk.ShowOnline}, warnings: 0},
 		{name: "off duty", command: &desk.SetDuty{}, warnings: 1},
-		{name: "offline while off duty", command: &desk.SetShow{ID: id, Show: desk.NoShow}, warnings: 0},
+		{name: "offline while off duty", command: &desk.SetShow{ID: id, Show: desk.ShowNone}, warnings: 0},
 	} {
 		b.Past = nil
 		v.Do("ana", step.command)

@@ -96,7 +96,7 @@ func (p *Pages) readPatron(rd desk.Reader, who *session.Identity, number uint64,
 
 	view.Name = chat.Name
 	view.Email = chat.Email
-	view.foreign = chat.ForeignTo(who.Account)
+	view.foreign = chat.IsNonParticipant(who.Account)
 	fields := readDepartment(rd, chat.Department).Fields
 	if i := slices.IndexFunc(fields, isCardField); i >= 0 {
 		view.CardField = fields[i].Name

@@ -80,7 +80,7 @@ func (p *Pages) SetRecordDetails(w http.ResponseWriter, r *http.Request, who *se
 	}
 
 	at := form.Field(r, "at")
-	spent, ok := form.Number(r.PostFormValue("spent"), uint64(desk.SpentLong))
+	spent, ok := form.Number(r.PostFormValue("spent"), uint64(desk.TimeSpentLong))
 	if !ok {
 		return p.NotDone(w, r, recordURL(q.Department, at, q.ID), "Not saved: choose the time spent from the list.")
 	}

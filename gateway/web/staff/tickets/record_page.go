@@ -193,7 +193,7 @@ func newReceipt(d *desk.Department, q *desk.RecordedQuestion, now time.Time) *re
 	inputs := slices.DeleteFunc(fieldViews(d, q.Fields), func(f fieldView) bool { return len(f.Options) == 0 })
 
 	spent := fieldView{Input: "spent", Label: "Time spent", Value: q.Spent.Label()}
-	for t := desk.SpentShort; t <= desk.SpentLong; t++ {
+	for t := desk.TimeSpentShort; t <= desk.TimeSpentLong; t++ {
 		spent.Options = append(spent.Options, form.NewChoice(fmt.Sprint(t), t.Label(), t == q.Spent))
 	}
 	return &receiptView{RecordedQuestion: q, Summary: wording.RecordedQuestion(q, now), Inputs: append(inputs, spent)}

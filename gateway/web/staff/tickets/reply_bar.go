@@ -52,7 +52,7 @@ func (t *ticketData) recipientName(address string) string {
 func (p *Pages) readReplyBox(rd desk.Reader, t *ticketData) {
 	t.dropSuperseded()
 	t.Rich = true
-	t.Doubtful = t.doubtfulPatron || rd.DoubtfulPatron(t.Ticket, doubtfulScanLimit)
+	t.Doubtful = t.doubtfulPatron || rd.RequesterUnverified(t.Ticket, doubtfulScanLimit)
 	t.readRecipients(rd)
 
 	if t.Error == "" || t.superseded {

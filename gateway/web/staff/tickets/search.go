@@ -28,15 +28,15 @@ const (
 
 // Scopes that only this page has.
 const (
-	scopeFAQs      desk.FindScope = "faqs"      // shows only the FAQs of an unrestricted search
-	scopeQuestions desk.FindScope = "questions" // likewise, its recorded questions
+	scopeFAQs      desk.SearchScope = "faqs"      // shows only the FAQs of an unrestricted search
+	scopeQuestions desk.SearchScope = "questions" // likewise, its recorded questions
 )
 
 // Finder is the node's search.
 type Finder interface {
 	desk.Searcher
 	// Count returns the total, facets and FAQs of a search, without any hits.
-	Count(ctx context.Context, actor desk.Actor, scope desk.FindScope, query string) (desk.SearchResults, error)
+	Count(ctx context.Context, actor desk.Actor, scope desk.SearchScope, query string) (desk.SearchResults, error)
 	// ForRequest returns a context in which consecutive searches share their work and their time limit.
 	ForRequest(ctx context.Context) context.Context
 }
@@ -215,7 +215,7 @@ func (s *searchData) countTabs(ctx context.Context, searcher Finder, actor desk.
 	}
 
 	s.Tabs = []searchChoice{s.Params.choice("All", "in", "")}
-	add := func(label string, scope desk.FindScope, count int, isMinimum bool) {
+	add := func(label string, scope desk.SearchScope, count int, isMinimum bool) {
 		tab := s.Params.choice(label, "in", string(scope))
 		tab.Count = wording.Number(count)
 		if isMinimum {
@@ -227,7 +227,7 @@ func (s *searchData) countTabs(ctx context.Context, searcher Finder, actor desk.
 	}
 
 	var faqs int
-	for _, scope := range []desk.FindScope{desk.ScopeChats, desk.ScopeTickets} {
+	for _, scope := range []desk.SearchScope{desk.ScopeChats, desk.ScopeTickets} {
 		found := s.Found
 		if scope != s.Params.scope() {
 			var err error

@@ -13,11 +13,11 @@ import (
 // the page counts.
 func (s *searchData) seesStaffStats(rd desk.Reader) bool {
 	if department := s.Params["dept"]; department != "" {
-		return rd.SeesStaffStats(department)
+		return rd.CanSeeStaffStats(department)
 	}
 
 	counted := s.Found.Facets["dept"]
-	hidden := func(d desk.FacetCount) bool { return !rd.SeesStaffStats(d.Value) }
+	hidden := func(d desk.FacetCount) bool { return !rd.CanSeeStaffStats(d.Value) }
 	return len(counted) > 0 && !slices.ContainsFunc(counted, hidden)
 }
 

@@ -115,11 +115,11 @@ func (v *hitView) readChat(rd desk.Reader) {
 	v.Verified = chat.Verified
 	v.Owner = chat.Owner
 	v.Tags = chat.Tags
-	if question := rd.Question(chat); question != nil {
+	if question := rd.WaitingQuestion(chat); question != nil {
 		v.Question = wording.FirstWords(question.Body(), questionRunes)
 	}
 
-	if rd.SeesRating(chat) {
+	if rd.CanSeeRating(chat) {
 		comment := desk.Excerpt{Text: wording.FirstWords(chat.Comment, questionRunes)}
 		v.Rating = &hitExcerpt{fmt.Sprintf("Rated %d/5", chat.Score), highlightSpans(comment)}
 	}
@@ -166,7 +166,7 @@ func transcriptStatus(rd desk.Reader, chat *desk.Chat) (label, colour string) {
 	switch {
 	case chat.State == desk.Waiting || chat.State == desk.Claimed:
 		return "Open", "good"
-	case chat.State == desk.Ticketed || chat.FollowUp == desk.InTicket:
+	case chat.State == desk.Ticketed || chat.FollowUp == desk.WaitInTicket:
 		return "Ticket created", "blue"
 	case chat.State == desk.Closed && !rd.ClosedButMissed(chat):
 		return "Closed", ""

@@ -38,7 +38,7 @@ func parseSearch(values url.Values) (params searchParams, problem string) {
 	if statusClauses[params["status"]] == "" {
 		delete(params, "status")
 	}
-	if params["q"] == "" || !slices.Contains([]desk.FindScope{desk.ScopeChats, desk.ScopeTickets, scopeFAQs, scopeQuestions}, desk.FindScope(params["in"])) {
+	if params["q"] == "" || !slices.Contains([]desk.SearchScope{desk.ScopeChats, desk.ScopeTickets, scopeFAQs, scopeQuestions}, desk.SearchScope(params["in"])) {
 		delete(params, "in")
 	}
 
@@ -86,11 +86,11 @@ func (s searchParams) url() string {
 }
 
 // scope returns what the page lists.
-func (s searchParams) scope() desk.FindScope {
+func (s searchParams) scope() desk.SearchScope {
 	if s["q"] == "" {
 		return desk.ScopeTranscripts
 	}
-	return desk.FindScope(s["in"])
+	return desk.SearchScope(s["in"])
 }
 
 // query returns the filters and the typed text in the search syntax. The text comes last, so that

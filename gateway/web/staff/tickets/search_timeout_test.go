@@ -23,7 +23,7 @@ func (*slowSearcher) ForRequest(ctx context.Context) context.Context {
 	return context.WithValue(ctx, requestKey{}, true)
 }
 
-func (*slowSearcher) Count(ctx context.Context, _ desk.Actor, scope desk.FindScope, _ string) (desk.SearchResults, error) {
+func (*slowSearcher) Count(ctx context.Context, _ desk.Actor, scope desk.SearchScope, _ string) (desk.SearchResults, error) {
 	switch {
 	case ctx.Value(requestKey{}) == nil:
 		return desk.SearchResults{}, context.DeadlineExceeded

@@ -41,7 +41,7 @@ func (t *ticketData) requirePatronChoice(rd desk.Reader, posted bool) {
 		t.untickAll()
 	}
 
-	t.MustChoose = unchosen || t.spansPatrons(rd.AnswerGoesTo(t.Ticket))
+	t.MustChoose = unchosen || t.spansPatrons(rd.DefaultReplyRecipients(t.Ticket))
 	if t.MustChoose {
 		t.DefaultTo = ""
 	}

@@ -113,7 +113,7 @@ func (t *ticketData) shows(number uint64) bool {
 func (p *Pages) readSummary(rd desk.Reader, t *ticketData) (err error) {
 	t.StatusLabel = statusLabels[t.Ticket.List()]
 	t.Awaited = wording.AwaitedTeams(rd, t.Ticket)
-	t.Flagged = rd.FirstFlagged(t.Ticket)
+	t.Flagged = rd.FirstPossibleRepeat(t.Ticket)
 	t.Channel = readChannel(rd, t.Ticket)
 
 	for _, o := range ticketops.Linked(rd, t.Ticket) {

@@ -43,7 +43,7 @@ type ticketData struct {
 	Offers         bool          // one may be an alternative address of the patron
 	AlsoOpen       []otherTicket // other open tickets from the same address
 	Linked         []otherTicket
-	Flagged        *desk.TicketEntry // see desk.Reader.FirstFlagged
+	Flagged        *desk.TicketEntry // see desk.Reader.FirstPossibleRepeat
 	Proposals      []proposalView
 	MergeOffers    []otherTicket
 	MergePreview   *mergePreview
@@ -108,7 +108,7 @@ type replyForm struct {
 	OlderText  string // the submitted text, unless the current draft contains it
 }
 
-// doubtfulScanLimit limits the entries that DoubtfulPatron examines when the page is rendered.
+// doubtfulScanLimit limits the entries that RequesterUnverified examines when the page is rendered.
 // Sending a reply examines all of them.
 const doubtfulScanLimit = 50
 
@@ -171,7 +171,7 @@ type entryView struct {
 	Bubble         bool   // a text message
 	Summary        string // preview shown while collapsed
 
-	StaysUnticked bool // see desk.Reader.UntickedOnceAdmitted
+	StaysUnticked bool // see desk.Reader.WouldJoinAsOptionalRecipient
 }
 
 // otherAddressView is an additional address found in an email, with a label for its role.
@@ -323,7 +323,7 @@ func (p *Pages) readTicket(rd desk.Reader, r *http.Request, ticket *desk.Ticket,
 
 	t.Danger = danger.FlagsTicket(rd, ticket)
 
-	t.Unanswered = len(rd.Waits(ticket)) > 0
+	t.Unanswered = len(rd.ReplyWaits(ticket)) > 0
 	t.Seen = rd.Cursor().Seq
 	found := rd.Thread(ticket, session.RequestedPage(r))
 	t.Paging = session.NewPaging(r, ticketURL(ticket.Number), found, "Newer messages", "Older messages")
@@ -352,7 +352,7 @@ func (p *Pages) readEntries(rd desk.Reader, t *ticketData, entries []*desk.Ticke
 
 		if x.Resend {
 			var err error
-			x.ResendTo, err = rd.ResendGoesTo(e)
+			x.ResendTo, err = rd.ResendRecipients(e)
 			if err != nil {
 				return err
 			}
@@ -431,7 +431,7 @@ func (p *Pages) entryView(rd desk.Reader, t *ticketData, e *desk.TicketEntry) en
 		Note:        e.Kind == desk.EntryNote,
 		System:      e.Kind == desk.EntrySystem || e.Kind == desk.EntryMailOut,
 
-		StaysUnticked: e.Held != desk.NotHeld && rd.UntickedOnceAdmitted(e),
+		StaysUnticked: e.Held != desk.NotHeld && rd.WouldJoinAsOptionalRecipient(e),
 	}
 
 	switch {

@@ -56,7 +56,7 @@ func (p *Pages) addTranscriptAndFiles(rd desk.Reader, x *entryView) error {
 	readable, _ := rd.ChatMessages(x.Ref, 0, 1) // access to the ticket is not enough for RedactChatMessage
 	for _, l := range transcript[x.ChatOmitted:] {
 		line := p.transcriptMessage(rd, x.Who, l, zone)
-		line.Removable = len(readable) > 0 && rd.Removable(l.Message)
+		line.Removable = len(readable) > 0 && rd.IsRemovableMessage(l.Message)
 		x.Chat = append(x.Chat, line)
 	}
 	return err

@@ -61,8 +61,8 @@ func (t *ticketData) readRecipients(rd desk.Reader) {
 	}
 
 	t.restoreRecipients(who.To)
-	if !who.InDoubt() {
-		t.DefaultTo = strings.Join(rd.AnswerGoesTo(t.Ticket), " ")
+	if !who.IsAmbiguous() {
+		t.DefaultTo = strings.Join(rd.DefaultReplyRecipients(t.Ticket), " ")
 	} else if !chosen {
 		t.untickAll()
 	}

@@ -44,7 +44,7 @@ func (p *Pages) readOffList(rd desk.Reader, t *ticketData) {
 		x.Spammer = rd.SpamSender(t.Ticket)
 		x.Answered = rd.AnsweredElsewhere(t.Ticket)
 
-		address, until := rd.FormBlock(t.Ticket, p.Now())
+		address, until := rd.BlockedFormSender(t.Ticket, p.Now())
 		x.FormSpammer = address
 		x.FormBlockEnd = p.formatDate(rd, until, longDateLayout)
 	}
@@ -62,7 +62,7 @@ func (p *Pages) snoozeOptions(rd desk.Reader, department string) (out []snoozeOp
 		days int
 	}{{"Tomorrow", 1}, {"", 3}, {"", daysToMonday}, {"In a week", 7}, {"In two weeks", 14}} {
 		day := today.AddDate(0, 0, x.days)
-		openDay := rota.OpenDay(d, special, day)
+		openDay := rota.NextOpenDate(d, special, day)
 		o := snoozeOption{Value: openDay.Format(time.DateOnly), Name: x.name, Date: openDay.Format("2 Jan")}
 		switch {
 		case openDay.After(today.AddDate(0, 0, 7)) && !openDay.Equal(day):

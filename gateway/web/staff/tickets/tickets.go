@@ -80,7 +80,7 @@ type ticketRow struct {
 	Held     int    // number of held emails awaiting review
 	Failure  string // see failureBadge
 	Awaited  string // see wording.AwaitedTeams
-	Flagged  bool   // see desk.Reader.FirstFlagged
+	Flagged  bool   // see desk.Reader.FirstPossibleRepeat
 	Answered bool   // marked as spam, although staff have replied to the address before
 }
 
@@ -159,7 +159,7 @@ func (p *Pages) readTickets(rd desk.Reader, r *http.Request, backlog triage.Back
 	names := session.DepartmentNames(departments)
 	data.Seen = rd.Cursor().Seq
 	data.Unanswered = readCloseConfirmation(rd, r.URL.Query())
-	data.Overlooked = rd.Overlooked()
+	data.Overlooked = rd.OverlookedTickets()
 	data.AwayUntil = p.formatDate(rd, rd.OutOfOffice(data.reader, p.Now()).Until, longDateLayout)
 	data.Drafts, data.MoreDrafts = readDrafts(rd)
 	data.Paging = found.paging
@@ -186,7 +186,7 @@ func (p *Pages) readTickets(rd desk.Reader, r *http.Request, backlog triage.Back
 			Answered: t.Spam && rd.AnsweredElsewhere(t.Ticket),
 			Failure:  failureBadge(rd, t.Ticket),
 			Awaited:  wording.Truncate(wording.AwaitedTeams(rd, t.Ticket), maxAwaitedLength),
-			Flagged:  rd.FirstFlagged(t.Ticket) != nil,
+			Flagged:  rd.FirstPossibleRepeat(t.Ticket) != nil,
 			Status:   statusLabels[t.List()],
 			Preview:  readPreview(rd, t.Ticket),
 		}

@@ -40,7 +40,7 @@ func FillDepartment(l *Library, department string) *DepartmentData {
 		State:    desk.FAQPublished,
 	}})
 
-	l.Do("", &desk.SetCustomField{Department: department, Field: desk.ReadScale()})
+	l.Do("", &desk.SetCustomField{Department: department, Field: desk.ReadScalePreset()})
 
 	f.Missed = f.open("missed")
 	l.DoAsPatron("missed", &desk.LeaveChat{Chat: f.Missed})

@@ -193,7 +193,7 @@ func (a *FakeSearcher) Search(_ context.Context, _ desk.Actor, q string, o desk.
 	return a.Found, nil
 }
 
-func (a *FakeSearcher) Count(context.Context, desk.Actor, desk.FindScope, string) (desk.SearchResults, error) {
+func (a *FakeSearcher) Count(context.Context, desk.Actor, desk.SearchScope, string) (desk.SearchResults, error) {
 	return desk.SearchResults{Total: a.Found.Total, Facets: a.Found.Facets, FAQs: a.Found.FAQs, Partial: a.Found.Partial}, nil
 }
 
