@@ -190,7 +190,7 @@ func TestPutBlobWithOneNodeDead(t *testing.T) {
 		}
 	}
 
-	if n := d.nodes["n0"].Files.Owed("n2"); n != 5 {
+	if n := d.nodes["n0"].Files.PendingCopies("n2"); n != 5 {
 		t.Errorf("n0 owes n2 %d files, want 5", n)
 	}
 
@@ -198,7 +198,7 @@ func TestPutBlobWithOneNodeDead(t *testing.T) {
 	for _, ref := range refs {
 		d.waitUntil("it is brought to the node that is back", func() bool { return len(d.nodesWithFile(ref.Hash)) == 3 })
 	}
-	d.waitUntil("nothing is owed any more", func() bool { return d.nodes["n0"].Files.Owed("n2") == 0 })
+	d.waitUntil("nothing is owed any more", func() bool { return d.nodes["n0"].Files.PendingCopies("n2") == 0 })
 }
 
 // A node that takes connections and then says nothing doesn't delay what the other two can do.
@@ -213,7 +213,7 @@ func TestPutBlobWithOneNodeHung(t *testing.T) {
 	d.waitReady()
 	for i := range int64(12) {
 		ref := d.put("n0", i, 1000)
-		if n := d.nodes["n0"].Files.Owed("n2"); n != int(i)+1 {
+		if n := d.nodes["n0"].Files.PendingCopies("n2"); n != int(i)+1 {
 			t.Fatalf("the hung node is owed %d files after %d", n, i+1)
 		}
 		d.assertServesFile("n1", ref)
@@ -239,7 +239,9 @@ func TestPutBlobWithTwoNodesDead(t *testing.T) {
 		t.Errorf("a caller who has gone: %v", err)
 	}
 
-	d.waitUntil("nobody is owed what was not acknowledged", func() bool { return d.nodes["n0"].Files.Owed("n1")+d.nodes["n0"].Files.Owed("n2") == 0 })
+	d.waitUntil("nobody is owed what was not acknowledged", func() bool {
+		return d.nodes["n0"].Files.PendingCopies("n1")+d.nodes["n0"].Files.PendingCopies("n2") == 0
+	})
 	if _, err := d.get("n0", blob.Hash{1}); !consensus.HasCode(err, desk.NoQuorum) {
 		t.Errorf("a file that the dead may have: %v", err)
 	}
@@ -268,7 +270,7 @@ func TestPutBlobWaitsForAMajority(t *testing.T) {
 		done <- err
 	}()
 
-	d.waitUntil("it is under way", func() bool { return d.nodes["n0"].Files.Owed("n1") == 1 })
+	d.waitUntil("it is under way", func() bool { return d.nodes["n0"].Files.PendingCopies("n1") == 1 })
 	d.open("n1")
 	if err := <-done; err != nil {
 		t.Fatal(err)
@@ -377,7 +379,9 @@ func TestLargeFilesTakeLittleMemory(t *testing.T) {
 	var before, after runtime.MemStats
 	runtime.ReadMemStats(&before)
 	ref := d.put("n0", 2, size)
-	d.waitUntil("all have it", func() bool { return d.nodes["n0"].Files.Owed("n1")+d.nodes["n0"].Files.Owed("n2") == 0 })
+	d.waitUntil("all have it", func() bool {
+		return d.nodes["n0"].Files.PendingCopies("n1")+d.nodes["n0"].Files.PendingCopies("n2") == 0
+	})
 	runtime.ReadMemStats(&after)
 	if n := after.TotalAlloc - before.TotalAlloc; n > 8<<20 {
 		t.Errorf("putting took %d KiB of memory in all", n>>10)

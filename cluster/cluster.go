@@ -182,7 +182,7 @@ func (c *Cluster) openPeerPort() error {
 		Peers:     peers,
 		Identity:  c.cfg.Identity,
 		Log:       c.log,
-		Forwarded: c.Consensus.Forwarded,
+		Forwarded: c.Consensus.ProposeForwarded,
 		Hinted:    c.handleHint,
 		Asked:     c.cfg.Asked,
 		Blobs:     c.blobs,
@@ -209,7 +209,7 @@ func (c *Cluster) handleHint(from string, h wire.Hint) {
 type host struct{ c *Cluster }
 
 func (h host) Secure(ctx context.Context, hashes []string) error {
-	return h.c.Files.Secure(ctx, hashes)
+	return h.c.Files.ReplicateAndPin(ctx, hashes)
 }
 func (h host) ClockOffset() time.Duration { return h.c.Members.ClockOffset() }
 
@@ -316,7 +316,7 @@ func (c *Cluster) isolate() {
 	if c.port == nil {
 		return
 	}
-	c.Consensus.Silence()
+	c.Consensus.BeginShutdown()
 	if err := c.port.Close(); err != nil {
 		c.log.Debug("close peer connections", "err", err)
 	}
@@ -374,11 +374,11 @@ func (c *Cluster) Lead(ctx context.Context, f func(ctx context.Context, term des
 // blocks.
 func (c *Cluster) Hint(h wire.Hint) error { return c.Consensus.Hint(h) }
 
-// Ask relays an XMPP IQ request to a session on another node without blocking. The returned
+// RelayIQ relays an XMPP IQ request to a session on another node without blocking. The returned
 // function waits for the response. Requests bypass the Raft log and are not retried.
-func (c *Cluster) Ask(node string, s wire.Stanza) peer.Waiter {
+func (c *Cluster) RelayIQ(node string, s wire.Stanza) peer.Waiter {
 	if c.port == nil {
 		return func(context.Context) ([]byte, error) { return nil, peer.ErrUnsent }
 	}
-	return c.port.Ask(node, s)
+	return c.port.RelayIQ(node, s)
 }

@@ -316,7 +316,7 @@ func TestLaggingNodeInstallsSnapshot(t *testing.T) {
 
 	c := d.open(lagging)
 	d.waitReady()
-	d.waitUntil("it has a copy", func() bool { return c.Consensus.Copies() > 0 })
+	d.waitUntil("it has a copy", func() bool { return c.Consensus.InstalledSnapshotCount() > 0 })
 	close(stop)
 	wg.Wait()
 	d.waitConverged()

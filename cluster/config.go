@@ -36,7 +36,7 @@ const (
 )
 
 // DefaultReserve is how many bytes of the disk a node keeps free for its log.
-const DefaultReserve = blob.Reserve
+const DefaultReserve = blob.DefaultDiskReserve
 
 // defaultJoinTimeout is how long an admitted node has to come up for the first time.
 const defaultJoinTimeout = 24 * time.Hour

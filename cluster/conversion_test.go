@@ -519,7 +519,7 @@ func TestRecoverAfterPurge(t *testing.T) {
 		Version: snapshot.Version, ID: "purge", Index: l.last() + 1, Term: 2, Applied: l.last(),
 		Config: raft.DecodeConfiguration(l.entries[0].Data), ConfigIndex: 1,
 	}
-	d.must(errors.Join(s.Snapshots.Keep(marker), s.Log.Drop(l.last()), s.Close(), d.listen["n1"].Close(), d.listen["n2"].Close()))
+	d.must(errors.Join(s.Snapshots.SaveMarker(marker), s.Log.Drop(l.last()), s.Close(), d.listen["n1"].Close(), d.listen["n2"].Close()))
 	recoverAndOpen(d)
 }
 
@@ -535,7 +535,7 @@ func TestConvertRestoredDesk(t *testing.T) {
 	d.must(err)
 	tx, err := s.Begin()
 	d.must(err)
-	tx.Unapply()
+	tx.ResetApplied()
 	d.must(errors.Join(tx.Commit(), s.Close()))
 
 	d.convertAndOpen("n0")

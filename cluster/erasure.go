@@ -82,7 +82,7 @@ func (c *Cluster) pendingErasure(ctx context.Context) (uint64, error) {
 // finishErasures purges data that was erased while this node was down. It must finish before the
 // node serves clients, and returns false if the node is stopping.
 func (c *Cluster) finishErasures() bool {
-	for !c.life.Over() && !c.life.HasFailed() {
+	for !c.life.IsStopping() && !c.life.HasFailed() {
 		pending, err := c.pendingErasure(c.life.Context())
 		if err == nil && pending == 0 {
 			purgeJob.Report(c.life.Context(), c.log, nil)
@@ -92,7 +92,7 @@ func (c *Cluster) finishErasures() bool {
 			c.log.Info("data was erased while this node was down; purging it from disk before serving", "erasure", pending)
 			err = c.purgeAndConfirm(c.life.Context(), nil)
 		}
-		if err != nil && !c.life.Over() {
+		if err != nil && !c.life.IsStopping() {
 			purgeJob.Report(c.life.Context(), c.log, fmt.Errorf("not serving until a retry succeeds: %w", err))
 			lifetime.Sleep(c.life.Context(), erasureRetryDelay)
 		}

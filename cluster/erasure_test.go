@@ -41,7 +41,7 @@ func TestErasedWhileANodeIsAway(t *testing.T) {
 	d.do(gone, desk.Request{Actor: admin(), Command: &desk.Erase{Person: desk.Person{Email: word + "@example.org"}}})
 	d.kill(gone)
 	holds := func(id string) []string {
-		places, err := d.nodes[id].Holds(t.Context(), word)
+		places, err := d.nodes[id].FindOnDisk(t.Context(), word)
 		if err != nil {
 			t.Fatal(err)
 		}

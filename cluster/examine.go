@@ -76,10 +76,10 @@ func referencedFiles(src desk.ReadTx) (all []blob.Hash, problems []string, err e
 	return all, problems, err
 }
 
-// Holds returns the locations on this node's disk that contain word, ignoring ASCII case. Besides
+// FindOnDisk returns the locations on this node's disk that contain word, ignoring ASCII case. Besides
 // the raw files, it searches the records, which may span database pages, and the decrypted log
 // entries.
-func (c *Cluster) Holds(ctx context.Context, word string) (locations []string, err error) {
+func (c *Cluster) FindOnDisk(ctx context.Context, word string) (locations []string, err error) {
 	found := map[string]bool{}
 	add := func(location string) {
 		if !found[location] {
@@ -94,7 +94,7 @@ func (c *Cluster) Holds(ctx context.Context, word string) (locations []string, e
 	})
 	if err == nil {
 		var held bool
-		held, err = c.LogHolds(ctx, word)
+		held, err = c.LogContains(ctx, word)
 		if held {
 			add("log")
 		}
@@ -106,10 +106,10 @@ func (c *Cluster) Holds(ctx context.Context, word string) (locations []string, e
 	return locations, err
 }
 
-// LogHolds reports whether an entry of this node's log contains one of the words, including entries
+// LogContains reports whether an entry of this node's log contains one of the words, including entries
 // that were truncated but can still be read. The log can contain refused commands, which never got
 // into the records.
-func (c *Cluster) LogHolds(ctx context.Context, words ...string) (bool, error) {
+func (c *Cluster) LogContains(ctx context.Context, words ...string) (bool, error) {
 	last, err := c.wal.LastIndex()
 	if err != nil || len(words) == 0 {
 		return false, err

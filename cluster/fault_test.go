@@ -256,7 +256,7 @@ func TestInterruptedInstallIsFinished(t *testing.T) {
 
 	again := d.open("n0")
 	d.waitReady()
-	if again.Consensus.Copies() != 1 {
+	if again.Consensus.InstalledSnapshotCount() != 1 {
 		t.Error("the copy was not installed")
 	}
 	if got := d.countSettingChanges("n0"); got["s29"] != 1 || len(got) != 31 {

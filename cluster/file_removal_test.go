@@ -166,12 +166,12 @@ func TestUnreferencedFilesAreDeleted(t *testing.T) {
 		return n
 	}
 
-	if n := sweep("n1", blob.PinTime); n != 0 {
+	if n := sweep("n1", blob.PinTTL); n != 0 {
 		t.Errorf("%d were swept, one of them pinned", n)
 	}
 
 	k.unpin(orphan.Hash)
-	if n := sweep("n1", blob.PinTime); n != 1 {
+	if n := sweep("n1", blob.PinTTL); n != 1 {
 		t.Errorf("%d were swept, want 1", n)
 	}
 
@@ -216,7 +216,7 @@ func TestFilesAfterAStart(t *testing.T) {
 
 	k.open(away)
 	k.waitReady()
-	if k.nodes[away].Consensus.Copies() == 0 {
+	if k.nodes[away].Consensus.InstalledSnapshotCount() == 0 {
 		t.Error("it got no copy")
 	}
 

@@ -71,7 +71,7 @@ func newDesk(t testing.TB, n int, tune func(*Config)) *testDesk {
 		t.Fatal(err)
 	}
 
-	own, err := a.Pair()
+	own, err := a.KeyPair()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -212,7 +212,7 @@ func (d *testDesk) leader() string {
 	found := ""
 	d.waitUntil("a node leads", func() bool {
 		for id, c := range d.nodes {
-			if c.Consensus.Leads() {
+			if c.Consensus.IsLeader() {
 				found = id
 				return true
 			}

@@ -15,10 +15,10 @@ func (c *Cluster) FetchKey(ctx context.Context, hash string) ([]byte, error) {
 	return c.port.FetchKey(ctx, hash)
 }
 
-// TrustAuthorities sets the PEM-encoded CA certificates that this node trusts besides its own CA.
-func (c *Cluster) TrustAuthorities(others ...[]byte) error {
+// TrustCAs sets the PEM-encoded CA certificates that this node trusts besides its own CA.
+func (c *Cluster) TrustCAs(others ...[]byte) error {
 	if c.port == nil {
 		return nil
 	}
-	return c.port.TrustAuthorities(others...)
+	return c.port.TrustCAs(others...)
 }

@@ -101,7 +101,7 @@ func erasedWordIsGone(t *testing.T, oneIsAway bool) {
 
 	d.waitConverged()
 	holds := func(id string) []string {
-		places, err := d.nodes[id].Holds(t.Context(), strings.ToLower(word))
+		places, err := d.nodes[id].FindOnDisk(t.Context(), strings.ToLower(word))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -175,7 +175,7 @@ func TestRejectedCommandsArePurgedFromLog(t *testing.T) {
 	}
 
 	d.waitUntil("the log has forgotten it", func() bool {
-		held, err := d.nodes[id].LogHolds(t.Context(), "Nobody", address)
+		held, err := d.nodes[id].LogContains(t.Context(), "Nobody", address)
 		return err == nil && !held
 	})
 }
@@ -203,7 +203,7 @@ func TestExpiredDataIsPurgedFromLog(t *testing.T) {
 	}})
 
 	holds := func() []string {
-		places, err := d.nodes[id].Holds(t.Context(), word)
+		places, err := d.nodes[id].FindOnDisk(t.Context(), word)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -229,7 +229,7 @@ func TestSearchingTheDiskKeepsTheLocks(t *testing.T) {
 	d := startDesk(t, 1, nil)
 	id := d.leader()
 	d.do(id, reference())
-	if _, err := d.nodes[id].Holds(t.Context(), "xylophonist"); err != nil {
+	if _, err := d.nodes[id].FindOnDisk(t.Context(), "xylophonist"); err != nil {
 		t.Fatal(err)
 	}
 

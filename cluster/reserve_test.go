@@ -133,9 +133,9 @@ func TestReserveHandsOver(t *testing.T) {
 	began := time.Now()
 	x[was].Store(1)
 
-	for n := 0; d.nodes[was].Consensus.Leads(); n++ {
+	for n := 0; d.nodes[was].Consensus.IsLeader(); n++ {
 		_, err := d.nodes[follower].Do(timeoutContext(t), setting(fmt.Sprint("while it hands over ", n), "x"))
-		if err != nil && time.Since(began) < consensus.HandOverTime { // on a busy machine it may take longer
+		if err != nil && time.Since(began) < consensus.HandOverTimeout { // on a busy machine it may take longer
 			t.Fatal(err)
 		}
 	}

@@ -199,7 +199,7 @@ func (r *restore) resetRecords(context.Context) (err error) {
 		r.options.Inspect(tx)
 	}
 
-	tx.Unapply()
+	tx.ResetApplied()
 	return tx.Commit()
 }
 

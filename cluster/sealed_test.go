@@ -299,7 +299,7 @@ func TestPurgeWhileANodeIsAway(t *testing.T) {
 	c := d.open(away)
 	d.waitReady()
 	d.waitConverged()
-	if c.Consensus.Copies() == 0 {
+	if c.Consensus.InstalledSnapshotCount() == 0 {
 		t.Error("the node that was away was not sent a copy")
 	}
 

@@ -38,14 +38,14 @@ func (c *Cluster) Status(ctx context.Context) (Status, error) {
 		Members: c.Consensus.Members(),
 		Last:    raft.LastIndex(),
 		Term:    raft.CurrentTerm(),
-		Full:    c.Consensus.Full(),
+		Full:    c.Consensus.IsDiskFull(),
 	}
 
 	s.TimeoutFactor = c.Consensus.TimeoutFactor()
 	s.Leader, _ = c.Consensus.Leader()
 	select {
 	case <-c.Ready():
-		s.Ready = s.Leader != "" && (s.Leader != c.cfg.ID || c.Consensus.Leads())
+		s.Ready = s.Leader != "" && (s.Leader != c.cfg.ID || c.Consensus.IsLeader())
 	default:
 	}
 

@@ -140,7 +140,7 @@ func (f *Indexer) extractFiles(ctx context.Context, doc pendingDoc) error {
 		}
 		return text.String(), true, err
 	}
-	defer f.updated.Tell()
+	defer f.updated.Broadcast()
 	return f.applyBatch(ctx, b, 0)
 }
 

@@ -66,7 +66,7 @@ func (f *Indexer) Ready() <-chan struct{} { return f.ready }
 // Building reports whether the index is being built or is working through a backlog, so that
 // searches may miss results.
 func (f *Indexer) Building() bool {
-	return !lifetime.Closed(f.ready) || f.behind.Load() || f.fill.Load() != nil
+	return !lifetime.IsClosed(f.ready) || f.behind.Load() || f.fill.Load() != nil
 }
 
 // stalled reports whether new events have to wait for a backlog or a retry.
@@ -252,7 +252,7 @@ func (f *Indexer) follow(ctx context.Context, from desk.Cursor) error {
 
 		replaying = replaying && more
 		if more {
-			f.updated.Tell()
+			f.updated.Broadcast()
 			continue
 		}
 
@@ -353,7 +353,7 @@ func (f *Indexer) publishState() {
 	if f.fill.Load() == nil {
 		f.readyOnce.Do(func() { close(f.ready) })
 	}
-	f.updated.Tell()
+	f.updated.Broadcast()
 }
 
 // indexEvents indexes events, and records checkpoint as applied.

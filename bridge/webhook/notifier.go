@@ -74,7 +74,7 @@ func (n *Notifier) Notify(a Alert) {
 
 	for _, to := range n.targets {
 		switch queue, busy := n.waiting[to]; {
-		case to.Kind == target.Mail || !to.For(a.Department) || n.life.Over():
+		case to.Kind == target.Mail || !to.For(a.Department) || n.life.IsStopping():
 		case !busy:
 			n.waiting[to] = nil
 			n.life.Go(func() { n.serve(to, a) })

@@ -449,16 +449,16 @@ func TestForget(t *testing.T) {
 	now := time.Now()
 	s.now = func() time.Time { return now }
 	ref := put(t, s, "text")
-	now = now.Add(Grace - time.Second)
+	now = now.Add(GracePeriod - time.Second)
 	if err := s.Remove(ref.Hash); !errors.Is(err, ErrPinned) {
 		t.Errorf("within the grace: %v", err)
 	}
-	if !s.PinnedWithin(ref.Hash, Grace) || s.PinnedWithin(ref.Hash, Grace/2) {
+	if !s.PinnedWithin(ref.Hash, GracePeriod) || s.PinnedWithin(ref.Hash, GracePeriod/2) {
 		t.Error("the age of the pin is wrong")
 	}
 
 	now = now.Add(2 * time.Second)
-	if !s.PinnedWithin(ref.Hash, PinTime) {
+	if !s.PinnedWithin(ref.Hash, PinTTL) {
 		t.Error("it is not pinned for others any more")
 	}
 	if err := errors.Join(s.Remove(ref.Hash), s.Remove(ref.Hash)); err != nil {
@@ -483,15 +483,15 @@ func TestPins(t *testing.T) {
 		want bool
 	}{
 		{"from the start", 0, nil, true},
-		{"until the hour is over", PinTime - time.Minute, nil, true},
-		{"after a start too", PinTime - time.Minute, func() error { s = reopen(t, s.dir); return nil }, true},
-		{"not longer", PinTime + time.Minute, nil, false},
-		{"again by Pin", PinTime + time.Minute, func() error { return s.Pin(ref.Hash) }, true},
-		{"for another hour", 2 * PinTime, nil, true},
-		{"which ends", 2*PinTime + 2*time.Minute, nil, false},
-		{"again by Put", 3 * PinTime, func() error { put(t, s, "pinned"); return nil }, true},
-		{"not after Unpin", 3 * PinTime, func() error { return s.Unpin(ref.Hash) }, false},
-		{"not for years, by a clock that was wrong", 3 * PinTime, func() error {
+		{"until the hour is over", PinTTL - time.Minute, nil, true},
+		{"after a start too", PinTTL - time.Minute, func() error { s = reopen(t, s.dir); return nil }, true},
+		{"not longer", PinTTL + time.Minute, nil, false},
+		{"again by Pin", PinTTL + time.Minute, func() error { return s.Pin(ref.Hash) }, true},
+		{"for another hour", 2 * PinTTL, nil, true},
+		{"which ends", 2*PinTTL + 2*time.Minute, nil, false},
+		{"again by Put", 3 * PinTTL, func() error { put(t, s, "pinned"); return nil }, true},
+		{"not after Unpin", 3 * PinTTL, func() error { return s.Unpin(ref.Hash) }, false},
+		{"not for years, by a clock that was wrong", 3 * PinTTL, func() error {
 			ahead := base.AddDate(9, 0, 0)
 			return os.Chtimes(s.path(ref.Hash), ahead, ahead)
 		}, false},
@@ -504,7 +504,7 @@ func TestPins(t *testing.T) {
 			at(step.at)
 		}
 
-		if got := s.PinnedWithin(ref.Hash, PinTime); got != step.want {
+		if got := s.PinnedWithin(ref.Hash, PinTTL); got != step.want {
 			t.Errorf("%s: got pinned %v, want %v", step.rule, got, step.want)
 		}
 	}
@@ -522,8 +522,8 @@ func TestExpiredPinsAreSwept(t *testing.T) {
 	ref := put(t, s, "pinned")
 	base := time.Now()
 	for i := range 1000 {
-		s.now = func() time.Time { return base.Add(time.Duration(i) * PinTime) }
-		s.pins[Hash{byte(i), byte(i >> 8), 1}] = s.now().Add(PinTime)
+		s.now = func() time.Time { return base.Add(time.Duration(i) * PinTTL) }
+		s.pins[Hash{byte(i), byte(i >> 8), 1}] = s.now().Add(PinTTL)
 		if err := s.Pin(ref.Hash); err != nil {
 			t.Fatal(err)
 		}
@@ -647,14 +647,14 @@ func TestScrubStops(t *testing.T) {
 func TestReserve(t *testing.T) {
 	s := newStore(t)
 	ref := put(t, s, "already here")
-	s.free = func(string) (int64, error) { return fileReserveFactor*Reserve + 1<<20, nil }
+	s.free = func(string) (int64, error) { return fileReserveFactor*DefaultDiskReserve + 1<<20, nil }
 	put(t, s, "small")
 	err := s.PutRef(t.Context(), Ref{Hash{1}, 2 << 20}, endless{})
 	if !errors.Is(err, ErrFull) || !strings.Contains(err.Error(), s.dir) {
 		t.Errorf("larger than what is free: %v", err)
 	}
 
-	s.free = func(string) (int64, error) { return fileReserveFactor*Reserve - 1, nil }
+	s.free = func(string) (int64, error) { return fileReserveFactor*DefaultDiskReserve - 1, nil }
 	if _, err := s.Put(t.Context(), strings.NewReader("x"), 0); !errors.Is(err, ErrFull) {
 		t.Errorf("into the reserve: %v", err)
 	}
@@ -665,7 +665,7 @@ func TestReserve(t *testing.T) {
 		t.Errorf("reading on a full disk: %q, %v", got, err)
 	}
 
-	left := int64(fileReserveFactor*Reserve + 6<<20)
+	left := int64(fileReserveFactor*DefaultDiskReserve + 6<<20)
 	s.free = func(string) (int64, error) { left -= 3 << 20; return left, nil }
 	if _, err := s.Put(t.Context(), endless{}, 0); !errors.Is(err, ErrFull) {
 		t.Errorf("that fills up on the way: %v", err)

@@ -14,15 +14,15 @@ import (
 	"refdesk/cluster/lib/disk"
 )
 
-// PinTime is how long a file is kept that no record refers to yet. A command that refers to it must
+// PinTTL is how long a file is kept that no record refers to yet. A command that refers to it must
 // be committed within it.
-const PinTime = time.Hour
+const PinTTL = time.Hour
 
-// Grace is the minimum time that a file is kept after Put or Pin, because a command that references
+// GracePeriod is the minimum time that a file is kept after Put or Pin, because a command that references
 // it may be in flight.
-const Grace = 30 * time.Second
+const GracePeriod = 30 * time.Second
 
-// Pin protects a file from removal for PinTime. The pin is also stored as the file's mtime, to
+// Pin protects a file from removal for PinTTL. The pin is also stored as the file's mtime, to
 // survive a restart. When Pin returns, the file is durable, even if a concurrent Put has not
 // finished. It returns ErrNotFound if the file is missing.
 func (s *Store) Pin(h Hash) error {
@@ -50,7 +50,7 @@ func (s *Store) pin(h Hash) error {
 		return fmt.Errorf("pin file %s: %w", h, err)
 	}
 
-	s.pins[h] = now.Add(PinTime)
+	s.pins[h] = now.Add(PinTTL)
 	return nil
 }
 
@@ -59,14 +59,14 @@ func (s *Store) Unpin(h Hash) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	delete(s.pins, h)
-	old := s.now().Add(-2 * PinTime)
+	old := s.now().Add(-2 * PinTTL)
 	if err := os.Chtimes(s.path(h), old, old); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("unpin file %s: %w", h, err)
 	}
 	return nil
 }
 
-// PinnedWithin reports whether the file was put or pinned within d, which must not exceed PinTime.
+// PinnedWithin reports whether the file was put or pinned within d, which must not exceed PinTTL.
 func (s *Store) PinnedWithin(h Hash, d time.Duration) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -76,10 +76,10 @@ func (s *Store) PinnedWithin(h Hash, d time.Duration) bool {
 // pinnedWithin implements PinnedWithin. The caller holds mu.
 func (s *Store) pinnedWithin(h Hash, d time.Duration) bool {
 	now := s.now()
-	if until, ok := s.pins[h]; ok && now.Before(until.Add(d-PinTime)) {
+	if until, ok := s.pins[h]; ok && now.Before(until.Add(d-PinTTL)) {
 		return true
 	}
 	info, err := os.Lstat(s.path(h))
 	// A time in the future comes from a clock that was wrong; it must not pin the file for years.
-	return err == nil && now.Before(info.ModTime().Add(d)) && !info.ModTime().After(now.Add(PinTime))
+	return err == nil && now.Before(info.ModTime().Add(d)) && !info.ModTime().After(now.Add(PinTTL))
 }

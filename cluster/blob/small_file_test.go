@@ -12,7 +12,7 @@ func TestSmallFilesNeedLessSpace(t *testing.T) {
 	s := newStore(t)
 	ref := put(t, s, "email")
 
-	for free, want := range map[int64]error{2 * Reserve: nil, Reserve + 1<<20: ErrFull} {
+	for free, want := range map[int64]error{2 * DefaultDiskReserve: nil, DefaultDiskReserve + 1<<20: ErrFull} {
 		s.free = func(string) (int64, error) { return free, nil }
 		if _, err := s.Put(t.Context(), strings.NewReader("email"), ref.Size); !errors.Is(err, want) {
 			t.Errorf("Put with %d bytes free: got %v, want %v", free, err, want)

@@ -20,9 +20,9 @@ import (
 // MaxSize is the hard limit on a file's size, in bytes.
 const MaxSize = 256 << 20
 
-// Reserve is how many bytes of the disk stay free, unless SetReserve changes it. The raft log is on
+// DefaultDiskReserve is how many bytes of the disk stay free, unless SetReserve changes it. The raft log is on
 // the same disk, and a node stops when it can't write that.
-const Reserve = 512 << 20
+const DefaultDiskReserve = 512 << 20
 
 // fileReserveFactor multiplies the reserve for file writes. If patrons' uploads fill the disk, the
 // log must still have room for staff to sign in and delete data.
@@ -50,7 +50,7 @@ type Store struct {
 // Open opens or creates the store in dir and removes partial writes. The caller must ensure that no
 // other process uses the directory.
 func Open(dir string) (*Store, error) {
-	s := &Store{dir: dir, reserve: Reserve, free: disk.FreeSpace, now: time.Now, pins: map[Hash]time.Time{}}
+	s := &Store{dir: dir, reserve: DefaultDiskReserve, free: disk.FreeSpace, now: time.Now, pins: map[Hash]time.Time{}}
 	for _, name := range []string{incomingDir, quarantineDir} {
 		if err := os.MkdirAll(filepath.Join(dir, name), 0o700); err != nil {
 			return nil, fmt.Errorf("create file store: %w; change the owner of %s", err, dir)
@@ -66,7 +66,7 @@ func Open(dir string) (*Store, error) {
 	return s, s.createScrubFile()
 }
 
-// SetReserve sets how many bytes of the disk stay free, instead of Reserve; none if it is negative.
+// SetReserve sets how many bytes of the disk stay free, instead of DefaultDiskReserve; none if it is negative.
 // It must be called before the store is used.
 func (s *Store) SetReserve(reserve int64) { s.reserve = max(0, reserve) }
 
@@ -130,12 +130,12 @@ func (s *Store) Link(h Hash, path string) error {
 }
 
 // Remove durably deletes a file and its quarantined copy, if they exist. It returns ErrPinned if
-// the file was pinned within Grace.
+// the file was pinned within GracePeriod.
 func (s *Store) Remove(h Hash) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 
-	if s.pinnedWithin(h, Grace) {
+	if s.pinnedWithin(h, GracePeriod) {
 		return fmt.Errorf("%w: %s", ErrPinned, h)
 	}
 

@@ -104,7 +104,7 @@ func (n *Node) startClock(l *Leadership, last desk.Time) error {
 	}
 
 	l.clock.set(last)
-	if now < last && !n.Alone() {
+	if now < last && !n.IsSingleNode() {
 		return nil // keepTime first waits for the other nodes' clocks
 	}
 	_, err := n.correctClock(l, now.Sub(last))

@@ -66,7 +66,7 @@ func (n *Node) Do(ctx context.Context, r desk.Request) (desk.Result, error) {
 }
 
 // attempt proposes the command if this node is the leader, and otherwise forwards it to the
-// leader's Forwarded.
+// leader's ProposeForwarded.
 func (n *Node) attempt(ctx context.Context, r desk.Request) (result, wire.Outcome) {
 	if ctx.Err() != nil || n.ctx.Err() != nil {
 		return result{}, wire.NotInLog
@@ -96,9 +96,9 @@ func (n *Node) attempt(ctx context.Context, r desk.Request) (result, wire.Outcom
 	return result{}, wire.Unknown
 }
 
-// Forwarded proposes a command received from a follower. It reports NotInLog unless this node is
+// ProposeForwarded proposes a command received from a follower. It reports NotInLog unless this node is
 // the leader.
-func (n *Node) Forwarded(ctx context.Context, _ string, r wire.Request) wire.Reply {
+func (n *Node) ProposeForwarded(ctx context.Context, _ string, r wire.Request) wire.Reply {
 	l := n.leadership.Load()
 	if l == nil {
 		return wire.Reply{Outcome: wire.NotInLog}

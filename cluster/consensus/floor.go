@@ -65,7 +65,7 @@ func BeginsBelowFloor(w *raftlog.Log) (bool, error) {
 }
 
 // BelowFloor reports whether the data must be converted before Raft can run.
-func (s *Stopped) BelowFloor() (below bool, err error) {
+func (s *StoppedNode) BelowFloor() (below bool, err error) {
 	blank := false
 	err = s.Store.View(context.Background(), func(src desk.ReadTx) error {
 		blank = desk.IsBlank(src)
@@ -92,7 +92,7 @@ const maxUnappliedSpan = 5 * time.Second
 // Below desk.Floor, today's rules may decide otherwise than those under which a command was logged.
 // That is harmless if it was never acknowledged. In any other case, Replay returns ErrDoubtfulTail
 // if a command is refused, or takes a number that an email may already carry.
-func (s *Stopped) Replay(tx desk.Tx, after uint64, orderly bool) (refused []string, err error) {
+func (s *StoppedNode) Replay(tx desk.Tx, after uint64, orderly bool) (refused []string, err error) {
 	var tail []desk.Envelope
 	err = s.eachEntry(after, func(l *raft.Log) error {
 		if !isCommand(l) {

@@ -41,8 +41,8 @@ var calendarsJob = lifetime.Job{
 // Self returns this node as an actor.
 func (n *Node) Self() desk.Actor { return desk.NodeActor(n.cfg.ID) }
 
-// DoOwn proposes a command as this node. It reports whether the command was accepted, and logs refusals.
-func (n *Node) DoOwn(ctx context.Context, command desk.Command) (desk.Result, bool) {
+// DoAsNode proposes a command as this node. It reports whether the command was accepted, and logs refusals.
+func (n *Node) DoAsNode(ctx context.Context, command desk.Command) (desk.Result, bool) {
 	result, err := n.Do(ctx, desk.Request{Actor: n.Self(), Command: command})
 	if err != nil && ctx.Err() == nil && !HasCode(err, desk.NoQuorum) && !HasCode(err, desk.Stopping) {
 		n.log.Warn("internal command rejected", "command", desk.CommandName(command), "err", err)
@@ -138,7 +138,7 @@ func (n *Node) checkDigests(l *Leadership) {
 		if check.Mark > 0 {
 			check.Digest = n.majorityDigest(l.ctx, check.Mark, check.Digest)
 		}
-		n.DoOwn(l.ctx, check)
+		n.DoAsNode(l.ctx, check)
 	}
 }
 

@@ -101,7 +101,7 @@ func (n *Node) becomeLeader() (*Leadership, context.CancelFunc, error) {
 func (n *Node) startLeading(l *Leadership, stop context.CancelFunc) (end func()) {
 	n.log.Info("became leader", "term", l.term.Number)
 	n.leadership.Store(l)
-	n.leaderChanges.Tell()
+	n.leaderChanges.Broadcast()
 	var work sync.WaitGroup
 	own := []func(*Leadership){n.appendBatches, n.keepTime, n.checkDigests, n.padLog}
 	for _, task := range append(own, n.host.LeaderTasks()...) {
@@ -111,14 +111,14 @@ func (n *Node) startLeading(l *Leadership, stop context.CancelFunc) (end func())
 	return func() {
 		n.leadership.Store(nil)
 		stop()
-		n.leaderChanges.Tell()
+		n.leaderChanges.Broadcast()
 		work.Wait()
 		n.log.Info("lost leadership", "term", l.term.Number)
 	}
 }
 
-// Leads reports whether this node leads and accepts commands.
-func (n *Node) Leads() bool { return n.leadership.Load() != nil }
+// IsLeader reports whether this node leads and accepts commands.
+func (n *Node) IsLeader() bool { return n.leadership.Load() != nil }
 
 // HandOver transfers leadership before shutdown, sparing the cluster an election timeout.
 func (n *Node) HandOver() {
@@ -225,7 +225,7 @@ func (n *Node) updateLeader() {
 
 	l.id = string(current)
 	l.ctx, l.cancel = context.WithCancel(n.ctx)
-	n.leaderChanges.Tell()
+	n.leaderChanges.Broadcast()
 }
 
 // Leader returns the id of the leader, "" if none is known, and a context that ends when that changes.

@@ -41,8 +41,8 @@ func (n *Node) Members() []string {
 	return n.cfg.Members
 }
 
-// Recorded returns the current and removed nodes according to the replicated records.
-func (n *Node) Recorded(ctx context.Context) (nodes, removed []*desk.Node, err error) {
+// RecordedNodes returns the current and removed nodes according to the replicated records.
+func (n *Node) RecordedNodes(ctx context.Context) (nodes, removed []*desk.Node, err error) {
 	err = n.View(ctx, n.Self(), func(r desk.Reader) error {
 		nodes, removed = r.Nodes(), r.RemovedNodes()
 		return nil
@@ -50,8 +50,8 @@ func (n *Node) Recorded(ctx context.Context) (nodes, removed []*desk.Node, err e
 	return nodes, removed, err
 }
 
-// Alone reports whether this is a single-node cluster.
-func (n *Node) Alone() bool { return !n.cfg.Joined && len(n.Members()) == 1 }
+// IsSingleNode reports whether this is a single-node cluster.
+func (n *Node) IsSingleNode() bool { return !n.cfg.Joined && len(n.Members()) == 1 }
 
 // checkMembers guards against split brain. It fails if this node is not a member, or if its
 // configuration names nodes that never were.
@@ -65,7 +65,7 @@ func (n *Node) checkMembers() error {
 		return err
 	}
 
-	nodes, removed, err := n.Recorded(n.ctx)
+	nodes, removed, err := n.RecordedNodes(n.ctx)
 	if err != nil {
 		return fmt.Errorf("read cluster membership: %w", err)
 	}

@@ -133,7 +133,7 @@ func (n *Node) Connect(port *peer.Port) { n.port = port }
 // Start starts raft.
 func (n *Node) Start() error {
 	newest := n.snaps.Newest()
-	conf := n.cfg.raft(n.Alone())
+	conf := n.cfg.raft(n.IsSingleNode())
 	conf.NoSnapshotRestoreOnStart = newest == nil || n.store.Applied().Index >= newest.Applied
 	trans := n.transport(conf)
 	if err := n.loadCursor(n.Read); err != nil {
@@ -208,8 +208,8 @@ func (n *Node) transport(conf *raft.Config) raft.Transport {
 	return t
 }
 
-// Commands returns how many commands this node has applied since its start.
-func (n *Node) Commands() uint64 { return n.entries.Load() }
+// AppliedCount returns how many commands this node has applied since its start.
+func (n *Node) AppliedCount() uint64 { return n.entries.Load() }
 
 // loadCursor initializes seq and the event cache from the database.
 func (n *Node) loadCursor(view func(context.Context, func(desk.ReadTx) error) error) error {
@@ -221,9 +221,9 @@ func (n *Node) loadCursor(view func(context.Context, func(desk.ReadTx) error) er
 	})
 }
 
-// Silence starts Raft's shutdown without waiting for it. Pending proposals fail. A leader with a
+// BeginShutdown starts Raft's shutdown without waiting for it. Pending proposals fail. A leader with a
 // hung disk keeps sending heartbeats regardless, so the caller must also close the peer port.
-func (n *Node) Silence() {
+func (n *Node) BeginShutdown() {
 	n.notifier.close()
 	n.shutdownRaft()
 }
@@ -273,8 +273,8 @@ func (n *Node) Snapshots() *snapshot.Store { return n.snaps }
 // Level returns the desk's feature level, as applied here.
 func (n *Node) Level() uint64 { return n.level.Load() }
 
-// Copies returns the number of snapshots installed since startup.
-func (n *Node) Copies() uint64 { return n.installs.Load() }
+// InstalledSnapshotCount returns the number of snapshots installed since startup.
+func (n *Node) InstalledSnapshotCount() uint64 { return n.installs.Load() }
 
 // Hint broadcasts an ephemeral message to the other nodes. Delivery is best effort, and it never
 // blocks.

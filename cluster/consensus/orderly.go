@@ -39,14 +39,14 @@ func (x interruption) save(dir string) error {
 
 // noteInterruption records an interruption, if there was one. It must precede store.Open.
 func noteInterruption(dir string) error {
-	if store.StoppedOrderly(dir) {
+	if store.StoppedCleanly(dir) {
 		return nil
 	}
 	return interruption{}.save(dir)
 }
 
 // loadOrderly sets s.Orderly, and completes or removes the record of an interruption.
-func (s *Stopped) loadOrderly() error {
+func (s *StoppedNode) loadOrderly() error {
 	level, err := s.level()
 	if err != nil {
 		return err
@@ -84,4 +84,4 @@ func (s *Stopped) loadOrderly() error {
 }
 
 // ForgetInterruption removes the record of an interruption, which converted data no longer needs.
-func (s *Stopped) ForgetInterruption() error { return os.RemoveAll(interruptionFile(s.dir)) }
+func (s *StoppedNode) ForgetInterruption() error { return os.RemoveAll(interruptionFile(s.dir)) }

@@ -44,7 +44,7 @@ func (n *Node) checkConsistency(newest *snapshot.Marker) error {
 	if err != nil {
 		return fmt.Errorf("the log in %s: %w", n.wal.Dir(), err)
 	}
-	if last < applied.Index && n.Alone() {
+	if last < applied.Index && n.IsSingleNode() {
 		return fmt.Errorf("the log in %s is missing or truncated: it ends at entry %d, and the database has %d; later acknowledged writes may be lost; restore a backup",
 			n.cfg.Dir, last, applied.Index)
 	}
@@ -79,7 +79,7 @@ func (n *Node) repairMarker(newest *snapshot.Marker, applied store.Applied) erro
 		return fmt.Errorf("the log in %s begins at entry %d, and the database ends at %d; %s", n.cfg.Dir, first, applied.Index, raftlog.ReplaceAdvice)
 	}
 
-	return n.snaps.Keep(&snapshot.Marker{
+	return n.snaps.SaveMarker(&snapshot.Marker{
 		Version:     snapshot.Version,
 		ID:          fmt.Sprintf("mended-%d", applied.Index),
 		Index:       applied.Index,
@@ -118,7 +118,7 @@ func bootstrapRestored(cfg *Config, db *store.Store, w *raftlog.Log, snaps *snap
 		return err
 	}
 
-	return snaps.Keep(&snapshot.Marker{
+	return snaps.SaveMarker(&snapshot.Marker{
 		Version: snapshot.Version, ID: "restored", Index: 1, Term: 1,
 		Config: cfg.servers(), ConfigIndex: 1,
 	})

@@ -115,7 +115,7 @@ func checkDatabase(s *store.Store) error {
 // checkRecoverable applies the rest of the log in a transaction that it rolls back. A recovered node
 // commits all of those entries, including the digest check that stopped it if it has diverged. Data
 // below desk.Floor is converted in the same way as at the next start.
-func checkRecoverable(s *Stopped) error {
+func checkRecoverable(s *StoppedNode) error {
 	tx, err := s.Store.Begin()
 	if err != nil {
 		return err

@@ -18,9 +18,9 @@ const (
 	diskFullInterval     = 30 * time.Second // between warnings and leadership transfers while the disk is full
 )
 
-// HandOverTime is how long proposals wait for another leader if this one's disk is full, before
+// HandOverTimeout is how long proposals wait for another leader if this one's disk is full, before
 // they are refused.
-const HandOverTime = 3 * time.Second
+const HandOverTimeout = 3 * time.Second
 
 // diskReserve tracks whether free space is below the reserve. The node then rejects proposals and
 // keeps serving reads, whereas a failed log write would stop it.
@@ -31,9 +31,9 @@ type diskReserve struct {
 	offered atomic.Int64 // time of the last leadership transfer attempt, in Unix nanoseconds
 }
 
-// Full reports whether the disk has less free space than the reserve, so that this node accepts no
+// IsDiskFull reports whether the disk has less free space than the reserve, so that this node accepts no
 // proposals.
-func (n *Node) Full() bool { return n.reserve.full.Load() }
+func (n *Node) IsDiskFull() bool { return n.reserve.full.Load() }
 
 // watchReserve checks the free space regularly.
 func (n *Node) watchReserve() {
@@ -45,7 +45,7 @@ func (n *Node) watchReserve() {
 	}
 }
 
-// CheckReserve updates Full. To avoid flapping, Full is cleared only when slightly more than the
+// CheckReserve updates IsDiskFull. To avoid flapping, IsDiskFull is cleared only when slightly more than the
 // reserve is free.
 func (n *Node) CheckReserve() {
 	n.reserve.mu.Lock()
@@ -72,7 +72,7 @@ func (n *Node) CheckReserve() {
 	case wasFull && free >= n.cfg.Reserve+n.cfg.Reserve/16:
 		n.reserve.full.Store(false)
 		n.log.Info("disk space recovered", "free MB", free>>20)
-		n.leaderChanges.Tell()
+		n.leaderChanges.Broadcast()
 	}
 }
 
@@ -122,5 +122,5 @@ func (n *Node) blockedByReserve(command desk.Command) (refuse, wait bool) {
 			return false, false
 		}
 	}
-	return true, n.port != nil && time.Since(n.reserve.lastOffer()) < HandOverTime
+	return true, n.port != nil && time.Since(n.reserve.lastOffer()) < HandOverTimeout
 }

@@ -52,7 +52,7 @@ func TestShutdownWaitsForRaft(t *testing.T) {
 		<-r.LeaderCh()
 		r.Apply([]byte("x"), 0)
 		<-machine.began
-		n.Silence()
+		n.BeginShutdown()
 		if err := n.Shutdown(); err != nil {
 			t.Fatal(err)
 		}

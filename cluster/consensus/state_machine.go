@@ -154,7 +154,7 @@ func (m *stateMachine) Snapshot() (raft.FSMSnapshot, error) {
 	}
 
 	m.n.wal.NewKey()
-	return m.n.snaps.Take(), nil
+	return m.n.snaps.PrepareMarker(), nil
 }
 
 // Restore installs a snapshot received from the leader, unless the local database is newer.

@@ -23,8 +23,8 @@ func (e EntryID) Before(other EntryID) bool {
 	return e.Term < other.Term || (e.Term == other.Term && e.Index < other.Index)
 }
 
-// Stopped is the data of a node whose Raft is not running, opened for a recovery or a conversion.
-type Stopped struct {
+// StoppedNode is the data of a node whose Raft is not running, opened for a recovery or a conversion.
+type StoppedNode struct {
 	Store     *store.Store
 	Log       *raftlog.Log
 	Snapshots *snapshot.Store
@@ -37,8 +37,8 @@ type Stopped struct {
 }
 
 // OpenStopped locks and opens the data in o.Dir. The caller must call Close.
-func OpenStopped(o raftlog.Options) (_ *Stopped, err error) {
-	s := &Stopped{dir: o.Dir}
+func OpenStopped(o raftlog.Options) (_ *StoppedNode, err error) {
+	s := &StoppedNode{dir: o.Dir}
 	defer func() {
 		if err != nil {
 			err = errors.Join(err, s.Close())
@@ -71,7 +71,7 @@ func OpenStopped(o raftlog.Options) (_ *Stopped, err error) {
 }
 
 // Close closes the data.
-func (s *Stopped) Close() (err error) {
+func (s *StoppedNode) Close() (err error) {
 	if s.Snapshots != nil {
 		s.Snapshots.Close()
 	}
@@ -86,7 +86,7 @@ func (s *Stopped) Close() (err error) {
 
 // Prepare does what a start does before it runs Raft: it installs a received snapshot, and gives a
 // restored desk its first position.
-func (s *Stopped) Prepare(cfg Config) error {
+func (s *StoppedNode) Prepare(cfg Config) error {
 	if err := s.Snapshots.InstallPending(); err != nil {
 		return err
 	}
@@ -109,7 +109,7 @@ func (r RaftState) Servers() map[string]bool { return serversOf(r.Config) }
 
 // State checks that the log, the database and the snapshot marker fit together, and returns their
 // state. Like a start, it drops a log that a received snapshot has replaced.
-func (s *Stopped) State() (r RaftState, err error) {
+func (s *StoppedNode) State() (r RaftState, err error) {
 	applied := s.Store.Applied()
 	marker := s.Snapshots.Newest()
 	if err := checkDatabaseAge(s.dir, applied.Index, marker); err != nil {
@@ -154,7 +154,7 @@ func (s *Stopped) State() (r RaftState, err error) {
 	return r, err
 }
 
-func (s *Stopped) level() (level uint64, err error) {
+func (s *StoppedNode) level() (level uint64, err error) {
 	err = s.Store.View(context.Background(), func(src desk.ReadTx) error {
 		level = desk.FeatureLevel(src)
 		return nil
@@ -163,7 +163,7 @@ func (s *Stopped) level() (level uint64, err error) {
 }
 
 // lastEntry returns the end of the log. After a purge or a snapshot, that is the marker's entry.
-func (s *Stopped) lastEntry(marker *snapshot.Marker) (EntryID, error) {
+func (s *StoppedNode) lastEntry(marker *snapshot.Marker) (EntryID, error) {
 	index, err := s.Log.LastIndex()
 	if err != nil {
 		return EntryID{}, err
@@ -185,7 +185,7 @@ func (s *Stopped) lastEntry(marker *snapshot.Marker) (EntryID, error) {
 
 // eachEntry calls f with the log's entries after an index. It skips those that a snapshot has
 // removed beyond its database's last entry, which are Raft's own and change no records.
-func (s *Stopped) eachEntry(after uint64, f func(*raft.Log) error) error {
+func (s *StoppedNode) eachEntry(after uint64, f func(*raft.Log) error) error {
 	first, last, err := s.Log.Bounds()
 	if err != nil {
 		return fmt.Errorf("the log in %s: %w", s.dir, err)

@@ -44,7 +44,7 @@ func (n *Node) leaderIndex(ctx context.Context) (uint64, bool) {
 	n.syncs.waiting.Store(id, reply)
 	defer n.syncs.waiting.Delete(id)
 
-	for !n.Leads() {
+	for !n.IsLeader() {
 		_ = n.Hint(wire.Hint{Kind: syncRequestHint, Data: []byte(id)}) // fails only if it is malformed
 		select {
 		case index := <-reply:
@@ -58,7 +58,7 @@ func (n *Node) leaderIndex(ctx context.Context) (uint64, bool) {
 }
 
 func (n *Node) answerSync(id []byte) {
-	if n.Leads() {
+	if n.IsLeader() {
 		index := binary.BigEndian.AppendUint64(nil, n.store.Applied().Index)
 		_ = n.Hint(wire.Hint{Kind: syncReplyHint, Data: append(index, id...)}) // the follower repeats its request
 	}

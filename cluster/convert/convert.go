@@ -92,7 +92,7 @@ func hasPrefix(m *snapshot.Marker, prefix string) bool {
 type node struct {
 	cfg  Config
 	log  *slog.Logger
-	data *consensus.Stopped
+	data *consensus.StoppedNode
 	port *peer.Port // nil if there is no other voter
 
 	state    consensus.RaftState

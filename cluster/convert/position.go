@@ -18,7 +18,7 @@ type Position struct {
 	Last    consensus.EntryID // last entry of the log; unset if Running
 	Voters  []string          // in the latest configuration, sorted; unset if Running
 	Hold    bool
-	Orderly bool // see consensus.Stopped
+	Orderly bool // see consensus.StoppedNode
 	Running bool // Raft runs on this data
 }
 

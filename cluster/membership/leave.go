@@ -71,15 +71,15 @@ func (m *Members) probeVoters(ctx context.Context, members []Member) (voters, do
 }
 
 // Leave removes a node from the cluster. If it is this node, Leave first copies its files to the
-// others, unless ShareAll just did. It returns once the removal is committed; the removed node
+// others, unless ReplicateAll just did. It returns once the removal is committed; the removed node
 // stops with ErrLeft soon after.
 func (m *Members) Leave(ctx context.Context, actor desk.Actor, id string) error {
 	if err := m.CanLeave(ctx, id); err != nil {
 		return err
 	}
 
-	if id == m.cfg.ID && !m.files.SharedLately() {
-		if _, err := m.files.ShareAll(ctx, func(string, int, int) {}); err != nil {
+	if id == m.cfg.ID && !m.files.RecentlyReplicated() {
+		if _, err := m.files.ReplicateAll(ctx, func(string, int, int) {}); err != nil {
 			return err
 		}
 	}

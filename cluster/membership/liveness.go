@@ -221,7 +221,7 @@ func (m *Members) watchNodes(l *consensus.Leadership) {
 			}
 			m.log.Warn("peer is not responding", "node", n.ID, "for", timeout.String())
 			wasDown[n.ID] = true
-			m.node.DoOwn(l.Context(), &desk.NodeDown{Node: n.ID, Incarnation: n.Incarnation})
+			m.node.DoAsNode(l.Context(), &desk.NodeDown{Node: n.ID, Incarnation: n.Incarnation})
 		}
 	}
 }
@@ -237,7 +237,7 @@ func (m *Members) announceUp() {
 			}
 		}
 
-		if !lifetime.Closed(m.up) {
+		if !lifetime.IsClosed(m.up) {
 			if !m.cfg.BeforeReady() {
 				return
 			}

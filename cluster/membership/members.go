@@ -165,7 +165,7 @@ type addressBook struct {
 
 // addressBook combines what configuration and records say about the nodes.
 func (m *Members) addressBook() (addressBook, error) {
-	nodes, removed, err := m.node.Recorded(m.ctx)
+	nodes, removed, err := m.node.RecordedNodes(m.ctx)
 	if err != nil {
 		return addressBook{peers: maps.Clone(m.cfg.Joined)}, fmt.Errorf("read cluster membership: %w", err)
 	}
@@ -249,7 +249,7 @@ const silenceTimeout = 3 * time.Second
 func (m *Members) Removed(by string) {
 	b, err := m.addressBook()
 	switch {
-	case err != nil || m.node.Leads():
+	case err != nil || m.node.IsLeader():
 	case b.leaving || m.leaveRequested.Load():
 		m.life.End(ErrLeft)
 	case time.Since(m.node.Raft().LastContact()) > silenceTimeout:

@@ -32,7 +32,7 @@ var membershipJob = lifetime.Job{
 // idempotent. It also raises the feature level once every node supports a higher one.
 func (m *Members) reconcileMembers(l *consensus.Leadership) {
 	for ok := true; ok; ok = lifetime.Every(l.Context(), reconcileInterval) {
-		nodes, removed, err := m.node.Recorded(l.Context())
+		nodes, removed, err := m.node.RecordedNodes(l.Context())
 		if err == nil {
 			m.raiseLevel(l, nodes)
 		}
@@ -101,7 +101,7 @@ func (m *Members) readyToVote(l *consensus.Leadership, n *desk.Node) bool {
 	if n.Down || !ok || silent > 2*pingInterval || s.applied+maxPromotionLag < m.node.Raft().CommitIndex() {
 		return false
 	}
-	return m.files.SharedWith(n.ID) && m.responds(l.Context(), n.ID)
+	return m.files.IsReplicatedTo(n.ID) && m.responds(l.Context(), n.ID)
 }
 
 // probeTimeout bounds a liveness probe.
@@ -141,7 +141,7 @@ func (m *Members) raiseLevel(l *consensus.Leadership, nodes []*desk.Node) {
 
 	current, err := consensus.Get(l.Context(), m.node, desk.FeatureLevel)
 	if err == nil && level > current {
-		result, ok := m.node.DoOwn(l.Context(), &desk.RaiseLevel{Level: level})
+		result, ok := m.node.DoAsNode(l.Context(), &desk.RaiseLevel{Level: level})
 		if ok && result.Value != desk.ResultMore { // otherwise the next round repeats it
 			m.log.Info("raising the feature level, which all nodes now support", "level", level)
 		}

@@ -66,7 +66,7 @@ func TestPushBlob(t *testing.T) {
 		if err := stores["n1"].Verify(t.Context(), ref.Hash); err != nil {
 			t.Errorf("%d bytes: %v", size, err)
 		}
-		if !stores["n1"].PinnedWithin(ref.Hash, blob.PinTime) {
+		if !stores["n1"].PinnedWithin(ref.Hash, blob.PinTTL) {
 			t.Errorf("%d bytes: not pinned where it was pushed to", size)
 		}
 		if got, ok, err := n.ports["n2"].HasBlob(t.Context(), "n1", ref.Hash); err != nil || !ok || got != ref.Size {
@@ -98,7 +98,7 @@ func TestPushBlobToANodeThatHasIt(t *testing.T) {
 	}
 
 	push()
-	if !stores["n1"].PinnedWithin(ref.Hash, blob.PinTime) {
+	if !stores["n1"].PinnedWithin(ref.Hash, blob.PinTTL) {
 		t.Error("it was not pinned again")
 	}
 

@@ -59,7 +59,7 @@ func selfSign(t *x509.Certificate) (*CA, error) {
 	return &CA{cert: cert, key: key}, err
 }
 
-// LoadCA reads a CA that Pair returned.
+// LoadCA reads a CA that KeyPair returned.
 func LoadCA(p KeyPair) (*CA, error) {
 	c, _ := pem.Decode(p.Cert)
 	k, _ := pem.Decode(p.Key)
@@ -84,8 +84,8 @@ func LoadCA(p KeyPair) (*CA, error) {
 	return &CA{cert: cert, key: ec}, nil
 }
 
-// Pair returns the CA's certificate and private key for storage.
-func (a *CA) Pair() (KeyPair, error) { return pair(certificatePEM(a.cert.Raw), a.key) }
+// KeyPair returns the CA's certificate and private key for storage.
+func (a *CA) KeyPair() (KeyPair, error) { return pair(certificatePEM(a.cert.Raw), a.key) }
 
 // Node issues a node's certificate, for use as both TLS client and server.
 func (a *CA) Node(id string, now time.Time) (KeyPair, error) {

@@ -42,7 +42,7 @@ func newIdentity(id string, ca []byte, p KeyPair, deskCA bool) (*Identity, error
 	}
 
 	i := &Identity{id: id, cert: cert, caPEM: ca, deskCA: deskCA}
-	if err := i.TrustAuthorities(); err != nil {
+	if err := i.TrustCAs(); err != nil {
 		return nil, err
 	}
 	if block, _ := pem.Decode(ca); block != nil {
@@ -59,9 +59,9 @@ func newIdentity(id string, ca []byte, p KeyPair, deskCA bool) (*Identity, error
 	return i, nil
 }
 
-// TrustAuthorities sets the PEM CA certificates to trust besides the node's own CA. It affects only
+// TrustCAs sets the PEM CA certificates to trust besides the node's own CA. It affects only
 // new connections.
-func (i *Identity) TrustAuthorities(others ...[]byte) error {
+func (i *Identity) TrustCAs(others ...[]byte) error {
 	roots := &trustedCAs{pool: x509.NewCertPool(), ignoreExpiry: i.deskCA}
 	for _, a := range append([][]byte{i.caPEM}, others...) {
 		if !roots.addPEM(a) {

@@ -106,7 +106,7 @@ func TestJoin(t *testing.T) {
 		}
 
 		cert, _, key, err := a.Admit(q.Node, q.CSR, []string{"desk.example"}, time.Now())
-		own, errPair := a.Pair()
+		own, errPair := a.KeyPair()
 		return JoinReply{
 			CA:      own.Cert,
 			Cert:    cert,

@@ -19,10 +19,10 @@ import (
 // the server responds with the key, or with nothing if it lacks it.
 const keySize = 32
 
-// TrustAuthorities sets the PEM CA certificates to trust besides the node's own CA, and closes
+// TrustCAs sets the PEM CA certificates to trust besides the node's own CA, and closes
 // incoming connections that are no longer trusted.
-func (p *Port) TrustAuthorities(others ...[]byte) error {
-	if err := p.cfg.Identity.TrustAuthorities(others...); err != nil {
+func (p *Port) TrustCAs(others ...[]byte) error {
+	if err := p.cfg.Identity.TrustCAs(others...); err != nil {
 		return err
 	}
 

@@ -41,7 +41,7 @@ func TestFetchKeyTriesAllPeers(t *testing.T) {
 // have.
 func TestTrustAuthorities(t *testing.T) {
 	next := newCA(t)
-	pair, err := next.Pair()
+	pair, err := next.KeyPair()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -52,7 +52,7 @@ func TestTrustAuthorities(t *testing.T) {
 			other = c.Identity.caPEM
 			c.Identity = identity(t, next, "n0")
 		}
-		if err := c.Identity.TrustAuthorities(other); err != nil {
+		if err := c.Identity.TrustCAs(other); err != nil {
 			t.Fatal(err)
 		}
 	})
@@ -63,7 +63,7 @@ func TestTrustAuthorities(t *testing.T) {
 		}
 	}
 
-	if err := n.ports["n0"].TrustAuthorities(); err != nil {
+	if err := n.ports["n0"].TrustCAs(); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := n.ask("n1", "n0", line(2, "still here")); err == nil {

@@ -49,7 +49,7 @@ func newCA(t testing.TB) *CA {
 
 func identity(t testing.TB, a *CA, id string) *Identity {
 	t.Helper()
-	own, err := a.Pair()
+	own, err := a.KeyPair()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -391,7 +391,7 @@ func TestServerCertificateIsNotANodeCertificate(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	own, err := n.ca.Pair()
+	own, err := n.ca.KeyPair()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -478,7 +478,7 @@ func TestBadPeers(t *testing.T) {
 
 func TestCAIsKept(t *testing.T) {
 	a := newCA(t)
-	pair, err := a.Pair()
+	pair, err := a.KeyPair()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -499,7 +499,7 @@ func TestCAIsKept(t *testing.T) {
 		t.Error("n1's certificate passes as n2's")
 	}
 
-	b, err := newCA(t).Pair()
+	b, err := newCA(t).KeyPair()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -518,7 +518,7 @@ func BenchmarkForward(b *testing.B) {
 		b.Fatal(err)
 	}
 
-	own, _ := a.Pair()
+	own, _ := a.KeyPair()
 	ports := map[string]*Port{}
 	listeners := map[string]net.Listener{}
 	addrs := map[string]string{}

@@ -30,14 +30,14 @@ var ErrOverloaded = errors.New("peer: too many requests")
 // ErrUnanswered means that the other node has no such session, or that the session didn't answer in time.
 var ErrUnanswered = errors.New("peer: no answer")
 
-// Waiter waits for the response to a relayed request, for up to ten seconds from Ask. It must be
+// Waiter waits for the response to a relayed request, for up to ten seconds from RelayIQ. It must be
 // called exactly once. It can fail with ErrUnsent, ErrBroken, ErrOverloaded, ErrUnanswered or ctx's
 // error.
 type Waiter func(ctx context.Context) (xml []byte, err error)
 
-// Ask relays an IQ request to a session on another node, without blocking. Requests to one node
+// RelayIQ relays an IQ request to a session on another node, without blocking. Requests to one node
 // arrive in order.
-func (p *Port) Ask(to string, s wire.Stanza) Waiter {
+func (p *Port) RelayIQ(to string, s wire.Stanza) Waiter {
 	n := p.remote(to)
 	if n == nil {
 		return failedWaiter(ErrUnsent)

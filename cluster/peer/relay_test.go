@@ -57,7 +57,7 @@ func TestRelayRoundTrip(t *testing.T) {
 	var wg sync.WaitGroup
 	for i := range 200 {
 		wg.Go(func() {
-			xml, err := a.ports["n1"].Ask("n0", ask(fmt.Sprint(i)))(t.Context())
+			xml, err := a.ports["n1"].RelayIQ("n0", ask(fmt.Sprint(i)))(t.Context())
 			if want := fmt.Sprintf("n1 asked %d after 7", i); err != nil || string(xml) != want {
 				t.Errorf("got %q, %v; want %q", xml, err, want)
 			}
@@ -71,14 +71,14 @@ func TestRelayRoundTrip(t *testing.T) {
 	if got != 1 {
 		t.Errorf("%d connections carried them, want 1", got)
 	}
-	if xml, err := a.ports["n2"].Ask("n0", wire.Stanza{XML: large})(t.Context()); err != nil || !bytes.Equal(xml, large) {
+	if xml, err := a.ports["n2"].RelayIQ("n0", wire.Stanza{XML: large})(t.Context()); err != nil || !bytes.Equal(xml, large) {
 		t.Errorf("the largest: %d bytes, %v", len(xml), err)
 	}
 
-	if _, err := a.ports["n2"].Ask("n0", wire.Stanza{XML: append(large, 'x')})(t.Context()); !errors.Is(err, ErrUnsent) {
+	if _, err := a.ports["n2"].RelayIQ("n0", wire.Stanza{XML: append(large, 'x')})(t.Context()); !errors.Is(err, ErrUnsent) {
 		t.Errorf("one byte more: %v", err)
 	}
-	if _, err := a.ports["n2"].Ask("n9", ask("x"))(t.Context()); !errors.Is(err, ErrUnsent) {
+	if _, err := a.ports["n2"].RelayIQ("n9", ask("x"))(t.Context()); !errors.Is(err, ErrUnsent) {
 		t.Errorf("no such node: %v", err)
 	}
 }
@@ -96,7 +96,7 @@ func TestRelayKeepsOrder(t *testing.T) {
 	var want []string
 	for i := range 200 {
 		want = append(want, fmt.Sprint(i))
-		waiters = append(waiters, a.ports["n1"].Ask("n0", ask(want[i])))
+		waiters = append(waiters, a.ports["n1"].RelayIQ("n0", ask(want[i])))
 	}
 
 	for _, wait := range waiters {
@@ -126,24 +126,24 @@ func TestRelayWithoutResponse(t *testing.T) {
 	}
 
 	for _, question := range []string{"who", "long"} {
-		if _, err := a.ports["n1"].Ask("n0", ask(question))(t.Context()); !errors.Is(err, ErrUnanswered) {
+		if _, err := a.ports["n1"].RelayIQ("n0", ask(question))(t.Context()); !errors.Is(err, ErrUnanswered) {
 			t.Errorf("%s: got %v, want ErrUnanswered", question, err)
 		}
 	}
 
 	a.ports["n0"].relayTimeout = time.Millisecond
-	if _, err := a.ports["n1"].Ask("n0", ask("silence"))(t.Context()); !errors.Is(err, ErrUnanswered) {
+	if _, err := a.ports["n1"].RelayIQ("n0", ask("silence"))(t.Context()); !errors.Is(err, ErrUnanswered) {
 		t.Errorf("the other side's patience is over: %v", err)
 	}
 
 	a.ports["n0"].relayTimeout, a.ports["n2"].relayTimeout = timeout, time.Millisecond
-	if _, err := a.ports["n2"].Ask("n0", ask("silence"))(t.Context()); !errors.Is(err, ErrUnanswered) {
+	if _, err := a.ports["n2"].RelayIQ("n0", ask("silence"))(t.Context()); !errors.Is(err, ErrUnanswered) {
 		t.Errorf("our patience is over: %v", err)
 	}
 
 	gone, cancel := context.WithCancel(t.Context())
 	cancel()
-	if _, err := a.ports["n1"].Ask("n0", ask("silence"))(gone); !errors.Is(err, context.Canceled) {
+	if _, err := a.ports["n1"].RelayIQ("n0", ask("silence"))(gone); !errors.Is(err, context.Canceled) {
 		t.Errorf("whoever asked is gone: %v", err)
 	}
 
@@ -169,7 +169,7 @@ func TestRelayToDeadNode(t *testing.T) {
 	}
 
 	a.ports["n1"].relayTimeout = time.Hour
-	wait := a.ports["n1"].Ask("n0", ask("x"))
+	wait := a.ports["n1"].RelayIQ("n0", ask("x"))
 	<-working
 	if err := a.ports["n0"].Close(); err != nil {
 		t.Fatal(err)
@@ -177,18 +177,18 @@ func TestRelayToDeadNode(t *testing.T) {
 	if _, err := wait(t.Context()); !errors.Is(err, ErrBroken) {
 		t.Errorf("it died: %v", err)
 	}
-	if _, err := a.ports["n1"].Ask("n0", ask("x"))(t.Context()); !errors.Is(err, ErrBroken) {
+	if _, err := a.ports["n1"].RelayIQ("n0", ask("x"))(t.Context()); !errors.Is(err, ErrBroken) {
 		t.Errorf("it is away: %v", err)
 	}
 
 	a.ports["n1"].SetPeers(a.addrs, []string{"n0"})
-	if _, err := a.ports["n1"].Ask("n0", ask("x"))(t.Context()); !errors.Is(err, ErrUnsent) {
+	if _, err := a.ports["n1"].RelayIQ("n0", ask("x"))(t.Context()); !errors.Is(err, ErrUnsent) {
 		t.Errorf("it was removed: %v", err)
 	}
 	if err := a.ports["n1"].Close(); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := a.ports["n1"].Ask("n2", ask("x"))(t.Context()); !errors.Is(err, ErrUnsent) {
+	if _, err := a.ports["n1"].RelayIQ("n2", ask("x"))(t.Context()); !errors.Is(err, ErrUnsent) {
 		t.Errorf("this node ends: %v", err)
 	}
 }
@@ -199,7 +199,7 @@ func TestRelayToOlderNode(t *testing.T) {
 	n := start(t, handshakeTimeout)
 	n.ports["n1"].relayTimeout = time.Hour
 	for range 2 {
-		if _, err := n.ports["n1"].Ask("n0", ask("x"))(t.Context()); !errors.Is(err, ErrBroken) {
+		if _, err := n.ports["n1"].RelayIQ("n0", ask("x"))(t.Context()); !errors.Is(err, ErrBroken) {
 			t.Errorf("got %v", err)
 		}
 	}
@@ -225,10 +225,10 @@ func TestRelayLimits(t *testing.T) {
 	cancel()
 	var waiters []Waiter
 	for range relayBytes / wire.MaxStanza {
-		waiters = append(waiters, asker.Ask("n0", large))
+		waiters = append(waiters, asker.RelayIQ("n0", large))
 	}
 
-	if _, err := asker.Ask("n0", large)(t.Context()); !errors.Is(err, ErrOverloaded) {
+	if _, err := asker.RelayIQ("n0", large)(t.Context()); !errors.Is(err, ErrOverloaded) {
 		t.Errorf("more than %d bytes: %v", relayBytes, err)
 	}
 
@@ -243,7 +243,7 @@ func TestRelayLimits(t *testing.T) {
 		r.waiting[1<<32+i] = &pendingRequest{answer: make(chan wire.Answer, 1)}
 	}
 	r.mu.Unlock()
-	if _, err := asker.Ask("n0", ask("x"))(t.Context()); !errors.Is(err, ErrOverloaded) {
+	if _, err := asker.RelayIQ("n0", ask("x"))(t.Context()); !errors.Is(err, ErrOverloaded) {
 		t.Errorf("more than %d: %v", relayLimit, err)
 	}
 
@@ -253,7 +253,7 @@ func TestRelayLimits(t *testing.T) {
 		w.relaySlots <- struct{}{}
 	}
 
-	if _, err := a.ports["n2"].Ask("n0", ask("x"))(t.Context()); !errors.Is(err, ErrOverloaded) {
+	if _, err := a.ports["n2"].RelayIQ("n0", ask("x"))(t.Context()); !errors.Is(err, ErrOverloaded) {
 		t.Errorf("the other side has %d under way: %v", relayLimit, err)
 	}
 
@@ -262,7 +262,7 @@ func TestRelayLimits(t *testing.T) {
 	}
 
 	w.relayLimiter.SetBurst(0)
-	if _, err := a.ports["n2"].Ask("n0", ask("x"))(t.Context()); !errors.Is(err, ErrOverloaded) {
+	if _, err := a.ports["n2"].RelayIQ("n0", ask("x"))(t.Context()); !errors.Is(err, ErrOverloaded) {
 		t.Errorf("faster than the other side takes them: %v", err)
 	}
 }
@@ -306,7 +306,7 @@ func BenchmarkAsk(b *testing.B) {
 	b.SetParallelism(25)
 	b.RunParallel(func(pb *testing.PB) {
 		for pb.Next() {
-			if _, err := a.ports["n1"].Ask("n0", ask("<iq type='get' id='v1'><ping xmlns='urn:xmpp:ping'/></iq>"))(context.Background()); err != nil {
+			if _, err := a.ports["n1"].RelayIQ("n0", ask("<iq type='get' id='v1'><ping xmlns='urn:xmpp:ping'/></iq>"))(context.Background()); err != nil {
 				b.Error(err)
 			}
 		}

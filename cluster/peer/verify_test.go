@@ -28,7 +28,7 @@ func TestCertificateDates(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			ca, errCA := a.Pair()
+			ca, errCA := a.KeyPair()
 			node, errNode := a.Node("n0", yearsAgo(c.nodeAge))
 			if err := errors.Join(errCA, errNode); err != nil {
 				t.Fatal(err)
@@ -57,7 +57,7 @@ func TestExpiredCertificatesGetTheOtherChecks(t *testing.T) {
 		}
 		return p
 	}
-	i, err := NewDeskIdentity("n0", must(own.Pair()).Cert, must(own.Node("n0", issued)))
+	i, err := NewDeskIdentity("n0", must(own.KeyPair()).Cert, must(own.Node("n0", issued)))
 	if err != nil {
 		t.Fatal(err)
 	}

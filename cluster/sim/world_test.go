@@ -69,7 +69,7 @@ func newWorld(t testing.TB, n int, seed uint64, tune func(*raft.Config)) *world 
 		t.Fatal(err)
 	}
 
-	own, err := a.Pair()
+	own, err := a.KeyPair()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -53,10 +53,10 @@ func takeLock(dir string) (*os.File, error) {
 
 func (s *Store) cleanPath() string { return filepath.Join(s.dir, cleanFile) }
 
-// StoppedOrderly reports whether the database in dir has every commit of the last process that used
+// StoppedCleanly reports whether the database in dir has every commit of the last process that used
 // it, because that process closed it or the machine has not been restarted since. Open destroys the
 // evidence.
-func StoppedOrderly(dir string) bool {
+func StoppedCleanly(dir string) bool {
 	if _, err := os.Stat(filepath.Join(dir, cleanFile)); err == nil {
 		return true
 	}

@@ -258,8 +258,8 @@ func (t *Tx) SetConfig(index uint64, config []byte) {
 	t.applied.Config = config
 }
 
-// Unapply resets the log position to zero, so that a new log can start from these records.
-func (t *Tx) Unapply() { t.applied = Applied{Config: []byte{}} }
+// ResetApplied resets the log position to zero, so that a new log can start from these records.
+func (t *Tx) ResetApplied() { t.applied = Applied{Config: []byte{}} }
 
 // Err returns the first read or write error, with advice for the administrator.
 func (t *Tx) Err() error {

@@ -75,7 +75,7 @@ func (s *Server) dispatch(w http.ResponseWriter, r *http.Request) error {
 }
 
 // isOpen reports whether the node is ready for requests (Config.Open).
-func (s *Server) isOpen() bool { return s.cfg.Open == nil || lifetime.Closed(s.cfg.Open) }
+func (s *Server) isOpen() bool { return s.cfg.Open == nil || lifetime.IsClosed(s.cfg.Open) }
 
 // responseWriter records the response's status and size for logRequest and recoverPanic.
 type responseWriter struct {

@@ -30,8 +30,8 @@ func (fs *Files) reconcile(ready <-chan struct{}) {
 	}
 
 	// Other nodes have already deleted the files that were removed while this one was down, so use
-	// the short grace period instead of PinTime.
-	minAge := blob.Grace
+	// the short grace period instead of PinTTL.
+	minAge := blob.GracePeriod
 	for {
 		wait := reconcileInterval
 		var lost lifetime.ItemErrors
@@ -51,16 +51,16 @@ func (fs *Files) reconcile(ready <-chan struct{}) {
 		}
 
 		reconcileJob.Report(fs.ctx, fs.log, err)
-		minAge = blob.PinTime
+		minAge = blob.PinTTL
 		if err != nil {
 			wait = reconcileRetryDelay
-			minAge = blob.Grace
+			minAge = blob.GracePeriod
 		}
 
 		select {
 		case <-time.After(wait):
 		case <-fs.recordsChanged:
-			minAge = blob.Grace
+			minAge = blob.GracePeriod
 		case <-fs.ctx.Done():
 		}
 	}
@@ -128,8 +128,8 @@ func (fs *Files) pullMissingFile(ctx context.Context, h blob.Hash) error {
 	return err
 }
 
-// Secure replicates a command's files to a majority and pins them until it is committed.
-func (fs *Files) Secure(ctx context.Context, hashes []string) error {
+// ReplicateAndPin replicates a command's files to a majority and pins them until it is committed.
+func (fs *Files) ReplicateAndPin(ctx context.Context, hashes []string) error {
 	for _, hash := range hashes {
 		h, err := blob.ParseHash(hash)
 		if err != nil {

@@ -21,7 +21,7 @@ const (
 	removeRetryDelay    = time.Second               // for a pinned file
 	lateArrivalWindow   = pushTimeout + pullTimeout // how long a transfer in flight can still deliver a deleted file
 	removalPollInterval = time.Second               // for WaitRemoved
-	removalTimeout      = 2 * time.Minute           // for WaitRemoved; must exceed blob.Grace
+	removalTimeout      = 2 * time.Minute           // for WaitRemoved; must exceed blob.GracePeriod
 )
 
 // removals are the files that this node is deleting because no record refers to them any more.
@@ -173,7 +173,7 @@ func (fs *Files) WaitRemoved(ctx context.Context) error {
 	defer cancel()
 
 	for {
-		n, err := fs.ForgetUnreferenced(blob.Grace)
+		n, err := fs.ForgetUnreferenced(blob.GracePeriod)
 		if err != nil {
 			return err
 		}

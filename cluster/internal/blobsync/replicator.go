@@ -149,8 +149,8 @@ func (r *replicator) run() {
 	}
 }
 
-// Owed returns how many files this node still has to copy to another one.
-func (fs *Files) Owed(to string) int {
+// PendingCopies returns how many files this node still has to copy to another one.
+func (fs *Files) PendingCopies(to string) int {
 	r := fs.replicator(to)
 	if r == nil {
 		return 0

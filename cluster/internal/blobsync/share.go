@@ -18,23 +18,23 @@ type fullCopies struct {
 	mu          sync.Mutex
 	done        map[string]bool
 	busy        map[string]bool
-	completedAt time.Time // when ShareAll last succeeded
+	completedAt time.Time // when ReplicateAll last succeeded
 }
 
-// shareAllTTL is how long after ShareAll a node may leave without repeating it. Newer files are
+// shareAllTTL is how long after ReplicateAll a node may leave without repeating it. Newer files are
 // already on a majority and queued for the rest.
 const shareAllTTL = 5 * time.Minute
 
-// SharedLately reports whether ShareAll has recently copied this node's files to all others.
-func (fs *Files) SharedLately() bool {
+// RecentlyReplicated reports whether ReplicateAll has recently copied this node's files to all others.
+func (fs *Files) RecentlyReplicated() bool {
 	s := &fs.shared
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return !s.completedAt.IsZero() && time.Since(s.completedAt) < shareAllTTL
 }
 
-// SharedWith reports whether a node has all files of this one. If not, it starts to copy them.
-func (fs *Files) SharedWith(id string) bool {
+// IsReplicatedTo reports whether a node has all files of this one. If not, it starts to copy them.
+func (fs *Files) IsReplicatedTo(id string) bool {
 	s := &fs.shared
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -122,8 +122,8 @@ func (fs *Files) tryPush(ctx context.Context, to string, h blob.Hash) (lacked bo
 	return true, fs.port.PushBlob(ctx, to, h)
 }
 
-// ShareAll copies this node's files to all other voters and returns a summary line for each.
-func (fs *Files) ShareAll(ctx context.Context, progress func(what string, done, total int)) ([]string, error) {
+// ReplicateAll copies this node's files to all other voters and returns a summary line for each.
+func (fs *Files) ReplicateAll(ctx context.Context, progress func(what string, done, total int)) ([]string, error) {
 	var done []string
 	for _, to := range fs.node.Voters() {
 		if to == fs.id {

@@ -32,7 +32,7 @@ func (s *Store) Receive(prefix, path string, at store.Applied) error {
 	if err := errors.Join(os.Rename(path, s.path(marker.Copy)), disk.SyncDir(s.dir)); err != nil {
 		return fmt.Errorf("store the converted database: %w", err)
 	}
-	return s.Keep(marker) // after a failure, Open removes the copy unless the marker was written
+	return s.SaveMarker(marker) // after a failure, Open removes the copy unless the marker was written
 }
 
 // Pending reports whether a received database has yet to replace this node's.

@@ -10,8 +10,8 @@ import (
 	"refdesk/cluster/store"
 )
 
-// Take prepares a marker of the database as it is now.
-func (s *Store) Take() raft.FSMSnapshot {
+// PrepareMarker prepares a marker of the database as it is now.
+func (s *Store) PrepareMarker() raft.FSMSnapshot {
 	return &pending{store: s.db, applied: s.db.Applied().Index}
 }
 

@@ -86,7 +86,7 @@ func (s *sink) finish() error {
 		if len(s.headerBuf) > 0 {
 			return errors.New("the snapshot header is truncated")
 		}
-		return s.store.Keep(s.marker)
+		return s.store.SaveMarker(s.marker)
 	}
 
 	if err := errors.Join(s.file.Sync(), s.file.Close()); err != nil {
@@ -105,7 +105,7 @@ func (s *sink) finish() error {
 	}
 
 	s.marker.Applied = a.Index
-	return s.store.Keep(s.marker)
+	return s.store.SaveMarker(s.marker)
 }
 
 // Cancel discards the snapshot.

@@ -139,9 +139,9 @@ func (s *Store) Newest() *Marker {
 	return s.last
 }
 
-// Keep stores a marker durably, unless a newer one exists. A local snapshot can finish after a
+// SaveMarker stores a marker durably, unless a newer one exists. A local snapshot can finish after a
 // newer one was received. It must not replace that one, because the log now starts after it.
-func (s *Store) Keep(marker *Marker) error {
+func (s *Store) SaveMarker(marker *Marker) error {
 	data, err := json.Marshal(marker)
 	if err != nil {
 		return err

@@ -22,7 +22,7 @@ func TestAnOlderMarkerDoesNotReplaceANewerOne(t *testing.T) {
 		{Version: Version, ID: "copy", Index: 700, Copy: "received.db"},
 		{Version: Version, ID: "late", Index: 650},
 	} {
-		if err := n.Keep(k); err != nil {
+		if err := n.SaveMarker(k); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -33,10 +33,10 @@ func TestAnOlderMarkerDoesNotReplaceANewerOne(t *testing.T) {
 	if _, err := os.Stat(copied); err != nil {
 		t.Errorf("the copy is gone: %v", err)
 	}
-	if err := n.Keep(&Marker{Version: Version, ID: "older copy", Index: 600, Copy: "x.db"}); err == nil {
+	if err := n.SaveMarker(&Marker{Version: Version, ID: "older copy", Index: 600, Copy: "x.db"}); err == nil {
 		t.Error("an older copy was taken")
 	}
-	if err := n.Keep(&Marker{Version: Version, ID: "next", Index: 710}); err != nil || n.Newest().ID != "next" {
+	if err := n.SaveMarker(&Marker{Version: Version, ID: "next", Index: 710}); err != nil || n.Newest().ID != "next" {
 		t.Errorf("the next marker: %v", err)
 	}
 }

@@ -61,7 +61,7 @@ func (js *Jobs) record(job Job, ended <-chan struct{}, err error, now time.Time)
 		js.records = map[string]*jobRecord{}
 	}
 	r := js.records[job.Name]
-	if r == nil || Closed(r.ended) {
+	if r == nil || IsClosed(r.ended) {
 		r = &jobRecord{JobStatus: JobStatus{Job: job}, ended: ended}
 		js.records[job.Name] = r
 	}
@@ -130,7 +130,7 @@ func (js *Jobs) Status(now time.Time) []JobStatus {
 
 	var out []JobStatus
 	for _, r := range js.records {
-		if !Closed(r.ended) {
+		if !IsClosed(r.ended) {
 			status := r.JobStatus
 			status.Failing = r.failing(now)
 			out = append(out, status)

@@ -34,8 +34,8 @@ func New(log *slog.Logger) *Lifetime {
 // Context returns a context that ends when the node stops.
 func (l *Lifetime) Context() context.Context { return l.ctx }
 
-// Over reports whether the node is stopping.
-func (l *Lifetime) Over() bool { return l.ctx.Err() != nil }
+// IsStopping reports whether the node is stopping.
+func (l *Lifetime) IsStopping() bool { return l.ctx.Err() != nil }
 
 // Go runs f in a goroutine of the group. After Stop, it may be called only from within the group.
 func (l *Lifetime) Go(f func()) { l.wg.Go(f) }
@@ -69,7 +69,7 @@ func (l *Lifetime) end(err error, logReason func()) {
 func (l *Lifetime) Failed() <-chan struct{} { return l.failed }
 
 // HasFailed reports whether Fail or End was called.
-func (l *Lifetime) HasFailed() bool { return Closed(l.failed) }
+func (l *Lifetime) HasFailed() bool { return IsClosed(l.failed) }
 
 // Err returns the error of Fail or End. It may be called once Failed is closed.
 func (l *Lifetime) Err() error { return l.err }
@@ -101,8 +101,8 @@ func Wait[T any](ctx context.Context, ch <-chan T) bool {
 	}
 }
 
-// Closed reports whether a channel on which nothing is ever sent has been closed.
-func Closed(ch <-chan struct{}) bool {
+// IsClosed reports whether a channel on which nothing is ever sent has been closed.
+func IsClosed(ch <-chan struct{}) bool {
 	select {
 	case <-ch:
 		return true
@@ -149,8 +149,8 @@ func (c *Changes) Next() <-chan struct{} {
 	return c.ch
 }
 
-// Tell wakes all current waiters.
-func (c *Changes) Tell() {
+// Broadcast wakes all current waiters.
+func (c *Changes) Broadcast() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	close(c.ch)

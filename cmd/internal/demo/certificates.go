@@ -53,7 +53,7 @@ func (p *plan) newCA() (*clusterca.CA, error) {
 		return nil, err
 	}
 
-	pair, err := a.Pair()
+	pair, err := a.KeyPair()
 	if err != nil {
 		return nil, err
 	}

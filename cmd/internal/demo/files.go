@@ -78,7 +78,7 @@ func prepare(o Options) (*plan, error) {
 	}
 
 	p.constrainedCA = ca.Constrained()
-	p.ca, err = ca.Pair()
+	p.ca, err = ca.KeyPair()
 	if err != nil {
 		return nil, err
 	}

@@ -226,4 +226,4 @@ func (n *Node) isDemo() bool {
 }
 
 // isBuilt reports whether the services exist.
-func (n *Node) isBuilt() bool { return lifetime.Closed(n.built) }
+func (n *Node) isBuilt() bool { return lifetime.IsClosed(n.built) }

@@ -110,7 +110,7 @@ func (n *Node) reloadFile(ctx context.Context) (adminapi.Reloaded, error) {
 		n.recordReload("The last reload failed, so the node is still using its previous configuration: ", err)
 		return adminapi.Reloaded{}, err
 	}
-	if !lifetime.Closed(n.serving) {
+	if !lifetime.IsClosed(n.serving) {
 		return adminapi.Reloaded{}, &ctl.Error{
 			Code: "not-ready",
 			Text: "the file is valid, but the node can't apply it yet: " + n.monitor.QuorumSummary(ctx),

@@ -23,7 +23,7 @@ func OpenAhead(cfg config.Config, ahead time.Duration, log *slog.Logger) (*Node,
 func (n *Node) ReplicatedStore() *replica.Store { return n.store }
 
 // PurgeNow removes expired data from the file store, the index files and the log, as a node's periodic
-// jobs do. It can take blob.Grace.
+// jobs do. It can take blob.GracePeriod.
 func (n *Node) PurgeNow(ctx context.Context) error {
 	_, err := n.store.Files.ForgetUnreferenced(0) // a restart drops scheduled removals
 	return errors.Join(err, n.store.Files.WaitRemoved(ctx), n.purgeIndex(ctx), n.store.Consensus.Purge(ctx))

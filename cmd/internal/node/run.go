@@ -238,7 +238,7 @@ func (n *Node) runServices(ctx context.Context, stop context.CancelCauseFunc, fr
 	background.run("nightly backup", n.backups.Run)
 	background.run("address", n.prober.Run)
 	background.run("memory", func(ctx context.Context) error {
-		whenIdle(ctx, n.store.Consensus.Commands, debug.FreeOSMemory)
+		whenIdle(ctx, n.store.Consensus.AppliedCount, debug.FreeOSMemory)
 		return nil
 	})
 

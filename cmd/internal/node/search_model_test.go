@@ -52,7 +52,7 @@ func TestSearchModelLifecycle(t *testing.T) {
 		return strings.Contains(body, "My loans") && body != withoutModel
 	})
 
-	if got, err := d.node.ReplicatedStore().Holds(t.Context(), "fitzgerald"); err != nil || len(got) > 0 {
+	if got, err := d.node.ReplicatedStore().FindOnDisk(t.Context(), "fitzgerald"); err != nil || len(got) > 0 {
 		t.Errorf("verifying the erasure of a name in the model's vocabulary: got %q, %v; want nothing", got, err)
 	}
 

@@ -123,7 +123,7 @@ func startCA(t *testing.T, http, https string, accounts map[string]string) (dire
 	if err != nil {
 		t.Fatal(err)
 	}
-	root, errRoot := a.Pair()
+	root, errRoot := a.KeyPair()
 	server, errServer := a.Server([]string{"localhost"}, time.Now())
 	if errRoot != nil || errServer != nil {
 		t.Fatalf("creating the CA and server certificates: %v, %v", errRoot, errServer)

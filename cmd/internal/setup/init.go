@@ -177,7 +177,7 @@ func (o InitOptions) write(dir string, cfg config.Config, text []byte) (clusterc
 // saveCertificates writes the CA certificate and a server certificate for HTTPS and XMPP. It
 // returns the CA's key pair.
 func saveCertificates(dir string, a *clusterca.CA, cfg config.Config) (clusterca.KeyPair, error) {
-	ca, err := a.Pair()
+	ca, err := a.KeyPair()
 	if err != nil {
 		return clusterca.KeyPair{}, err
 	}

@@ -13,8 +13,8 @@ import (
 type Cluster interface {
 	// Nodes returns the cluster status. It also works without a quorum.
 	Nodes(ctx context.Context) (ClusterStatus, error)
-	// LogHolds reports whether this node's Raft log contains any of the words.
-	LogHolds(ctx context.Context, words ...string) (bool, error)
+	// LogContains reports whether this node's Raft log contains any of the words.
+	LogContains(ctx context.Context, words ...string) (bool, error)
 }
 
 // ClusterStatus is this node's view of the cluster.

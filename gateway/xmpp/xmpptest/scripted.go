@@ -85,7 +85,7 @@ func (s *Scripted) read(out io.Reader) {
 			s.mu.Lock()
 			s.events = append(s.events, e)
 			s.mu.Unlock()
-			s.more.Tell()
+			s.more.Broadcast()
 		}
 	}
 }

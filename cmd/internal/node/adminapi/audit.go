@@ -122,7 +122,7 @@ const (
 // readAudit returns the next page of the audit log, which is empty at the end.
 func (s *Server) readAudit(ctx context.Context, a AuditArgs) (out []json.RawMessage, err error) {
 	// A node that has just started may not have reapplied entries that it returned before.
-	caughtUp := lifetime.Closed(s.Store.Ready())
+	caughtUp := lifetime.IsClosed(s.Store.Ready())
 	err = s.Store.View(ctx, replica.Admin(), func(r desk.Reader) (err error) {
 		found, newest := r.AuditEntries(a.After, maxAuditLines)
 		if caughtUp && newest != 0 && newest < a.After {

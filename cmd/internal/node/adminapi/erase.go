@@ -123,7 +123,7 @@ func (r ErasureResult) Waiting() (up, away []string) {
 // countErasure counts what an erasure would delete.
 func (s *Server) countErasure(ctx context.Context, a EraseArgs, report jobs.Reporter) (ErasePreview, error) {
 	report("scan the records", 0, 0)
-	p, kept, err := s.manager().ReviewErasure(ctx, a.erasure(), s.Store.LogHolds)
+	p, kept, err := s.manager().ReviewErasure(ctx, a.erasure(), s.Store.LogContains)
 
 	preview := ErasePreview{EraseTally: EraseTally(p.Tally), InLog: p.InLog, Uploads: adminops.DescribeErasedUploads(p.Uploads)}
 	preview.Warning = p.Warning

@@ -130,7 +130,7 @@ func (r *Renewer) orderIfDue(ctx, nodeCtx context.Context) error {
 	defer done()
 	defer func() { _ = o.storage.Unlock(storeCtx, certificateItem) }() // on failure the lock expires
 
-	if !r.Store.Consensus.Leads() {
+	if !r.Store.Consensus.IsLeader() {
 		r.Store.Consensus.CatchUp(ctx)
 	}
 	if ok, err := isDue(); !ok || err != nil { // another node may have been faster

@@ -46,7 +46,7 @@ func Generate(name string, key []byte) (*CA, *desk.SetCA, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	pair, err := a.Pair()
+	pair, err := a.KeyPair()
 	return a, sealCommand(key, pair), err
 }
 

@@ -35,7 +35,7 @@ func Identity(cfg config.Config, keys keyring.Ring, log *slog.Logger) (*peer.Ide
 	}
 
 	if len(other) > 0 {
-		err = i.TrustAuthorities(other)
+		err = i.TrustCAs(other)
 	}
 	return i, err
 }

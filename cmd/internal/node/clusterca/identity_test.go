@@ -22,7 +22,7 @@ func TestOnlyAnOperatorsCAExpires(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	ca, errCA := a.Pair()
+	ca, errCA := a.KeyPair()
 	node, errNode := a.Node("n1", time.Now())
 	if err := errors.Join(errCA, errNode); err != nil {
 		t.Fatal(err)

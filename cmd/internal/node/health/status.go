@@ -213,9 +213,9 @@ func (r Status) countProblems(topic adminops.Topic) (n int) {
 // ClusterView implements adminops.Cluster for the staff pages.
 type ClusterView struct{ Monitor *Monitor }
 
-// LogHolds implements adminops.Cluster.
-func (v ClusterView) LogHolds(ctx context.Context, words ...string) (bool, error) {
-	return v.Monitor.Store.LogHolds(ctx, words...)
+// LogContains implements adminops.Cluster.
+func (v ClusterView) LogContains(ctx context.Context, words ...string) (bool, error) {
+	return v.Monitor.Store.LogContains(ctx, words...)
 }
 
 // Nodes implements adminops.Cluster.

@@ -23,7 +23,7 @@ func (s *Service) ShareFiles(ctx context.Context, _ struct{}, report jobs.Report
 	if err := s.Store.Members.CanLeave(ctx, s.Store.NodeID); err != nil {
 		return nil, err
 	}
-	return s.Store.Files.ShareAll(ctx, report)
+	return s.Store.Files.ReplicateAll(ctx, report)
 }
 
 // Leave removes a node from the cluster, using the node running in dir.

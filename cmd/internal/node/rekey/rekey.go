@@ -107,7 +107,7 @@ func (r *Rotator) step(ctx context.Context) (pending bool, err error) {
 	if c == nil {
 		if r.keys.Next != nil { // all nodes use the new CA now
 			r.keys.Next = nil
-			err = r.store.TrustAuthorities()
+			err = r.store.TrustCAs()
 		}
 		return false, err
 	}
@@ -126,7 +126,7 @@ func (r *Rotator) step(ctx context.Context) (pending bool, err error) {
 	}
 
 	if len(c.Cert) > 0 && len(old) > 0 {
-		if err := r.store.TrustAuthorities(c.Cert); err != nil {
+		if err := r.store.TrustCAs(c.Cert); err != nil {
 			return true, err
 		}
 	}

@@ -23,7 +23,7 @@ var _ router.Nodes = Stanzas{}
 
 // RelayIQ sends an iq to a session on another node.
 func (r Stanzas) RelayIQ(node string, q router.RelayedIQ) func(context.Context) ([]byte, error) {
-	wait := r.Store.Ask(node, wire.Stanza{Seq: q.Seq, XML: q.Stanza})
+	wait := r.Store.RelayIQ(node, wire.Stanza{Seq: q.Seq, XML: q.Stanza})
 	return func(ctx context.Context) ([]byte, error) {
 		xml, err := wait(ctx)
 		if errors.Is(err, peer.ErrOverloaded) {

@@ -130,7 +130,7 @@ func (v *Verifier) findWord(ctx context.Context, word string, r *Result, report 
 
 	r.Erased = true
 	report("scan the disk", 0, 0)
-	places, err := v.Store.Holds(ctx, word)
+	places, err := v.Store.FindOnDisk(ctx, word)
 	if err != nil {
 		return err
 	}

@@ -110,7 +110,7 @@ func (c *child) waitListening(addr string) error {
 		if err == nil {
 			return conn.Close()
 		}
-		if lifetime.Closed(c.done) {
+		if lifetime.IsClosed(c.done) {
 			return errors.New("the process exited")
 		}
 	}

@@ -27,7 +27,7 @@ func TestClusterOutlivesItsCertificates(t *testing.T) {
 
 	dir := filepath.Join(t.TempDir(), "desk")
 	choosePeers(t, dir, 1)
-	savePair(t, filepath.Join(dir, "ca"), ca.Pair)
+	savePair(t, filepath.Join(dir, "ca"), ca.KeyPair)
 	r := start(t, 1, "--dir", dir)
 	r.mustRun("dept", "add", "maps", "--name", "Map room", "--dir", r.data(0))
 	backup := filepath.Join(t.TempDir(), "first")

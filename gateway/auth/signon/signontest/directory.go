@@ -121,7 +121,7 @@ func startDirectory(t testing.TB, schema []string, database ...string) *Director
 
 	t.Cleanup(d.Stop)
 	testenv.Eventually(t, "slapd listens", func() bool { // slapd has no readiness signal
-		if lifetime.Closed(ended) {
+		if lifetime.IsClosed(ended) {
 			t.Fatalf("slapd has ended: %s", log.String())
 		}
 		d.Conn, err = ldap.DialURL("ldap://" + plain)

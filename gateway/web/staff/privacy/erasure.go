@@ -111,10 +111,10 @@ func (p *Pages) parseEraseRequest(r *http.Request, who *session.Identity) (e era
 
 	m := p.FormManager(r, who)
 	e.What = adminops.Erasure{Chat: n, Person: desk.Person{Email: e.Form.Email, Name: e.Form.Name, Card: e.Form.Card}}
-	e.ErasurePreview, e.Kept, err = m.ReviewErasure(r.Context(), e.What, p.deps.Cluster.LogHolds)
+	e.ErasurePreview, e.Kept, err = m.ReviewErasure(r.Context(), e.What, p.deps.Cluster.LogContains)
 	if session.Refusal(err, desk.NotFound) != nil {
 		e.What = adminops.Erasure{Ticket: n}
-		e.ErasurePreview, e.Kept, err = m.ReviewErasure(r.Context(), e.What, p.deps.Cluster.LogHolds)
+		e.ErasurePreview, e.Kept, err = m.ReviewErasure(r.Context(), e.What, p.deps.Cluster.LogContains)
 	}
 
 	switch {

@@ -46,7 +46,7 @@ func TestSetupOfACertificate(t *testing.T) {
 // newNode is a desk of one node as init leaves it.
 type newNode struct{}
 
-func (newNode) LogHolds(context.Context, ...string) (bool, error) { return false, nil }
+func (newNode) LogContains(context.Context, ...string) (bool, error) { return false, nil }
 
 func (newNode) Nodes(context.Context) (adminops.ClusterStatus, error) {
 	return adminops.ClusterStatus{

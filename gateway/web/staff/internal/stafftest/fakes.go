@@ -35,7 +35,7 @@ func (noNodes) Nodes(context.Context) (adminops.ClusterStatus, error) {
 	return adminops.ClusterStatus{}, nil
 }
 
-func (noNodes) LogHolds(context.Context, ...string) (bool, error) { return false, nil }
+func (noNodes) LogContains(context.Context, ...string) (bool, error) { return false, nil }
 
 // emptyFAQSearch is a fake FAQSearch that finds nothing and accepts any synonyms.
 type emptyFAQSearch struct{}
@@ -93,8 +93,8 @@ type ThreeNodes struct{}
 // CertificateWarning is the expiry warning that ThreeNodes reports.
 const CertificateWarning = "The certificate in /etc/letsencrypt/live/desk.example/fullchain.pem ends on 3 May 2027, in 12 days. Renew it; the desk loads the new one automatically."
 
-// LogHolds reports that the Raft log mentions one patron, whose question was refused.
-func (ThreeNodes) LogHolds(_ context.Context, words ...string) (bool, error) {
+// LogContains reports that the Raft log mentions one patron, whose question was refused.
+func (ThreeNodes) LogContains(_ context.Context, words ...string) (bool, error) {
 	return slices.Contains(words, "grace@patron.example"), nil
 }
 
