@@ -173,7 +173,7 @@ func (a *mailAccount) server(address, mode string) maildial.Server {
 	b := a.owner.b
 	return maildial.Server{
 		Address: address,
-		TLS:     maildial.Mode(mode, address),
+		TLS:     maildial.TLSMode(mode, address),
 		Trust:   b.cfg.TLS,
 		Dial:    b.guardedDialer(&a.MailAccount, address),
 	}
@@ -290,9 +290,9 @@ func (a *mailAccount) credentials(server protocol, user string) maildial.Auth {
 		case err != nil:
 			return nil, err
 		case a.SignIn == desk.MailPassword && server == protoIMAP:
-			return oauth.Password(user, cmp.Or(x.IMAPPassword, x.Password), offers)
+			return oauth.NewPasswordClient(user, cmp.Or(x.IMAPPassword, x.Password), offers)
 		case a.SignIn == desk.MailPassword:
-			return oauth.Password(user, x.Password, offers)
+			return oauth.NewPasswordClient(user, x.Password, offers)
 		}
 
 		token := x.Tokens.Access

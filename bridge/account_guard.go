@@ -29,7 +29,7 @@ func (b *Bridge) guardedDialer(
 		return nil
 	}
 	return func(ctx context.Context, network, address string) (net.Conn, error) {
-		conn, err := egress.NewDialer(maildial.ConnectTime, b.cfg.allowsPrivate).DialContext(ctx, network, address)
+		conn, err := egress.NewDialer(maildial.DialTimeout, b.cfg.allowsPrivate).DialContext(ctx, network, address)
 		if errors.Is(err, egress.ErrNotPublic) {
 			err = &maildial.NotTriedError{Err: fmt.Errorf("%s is a local or private address; to allow it, add the server's IP address "+
 				"to alarm.networks in each node's refdesk.toml, run refdesk reload, and click Test", address)}

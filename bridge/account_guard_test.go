@@ -89,7 +89,7 @@ func TestWebEnteredServersHaveSSRFProtection(t *testing.T) {
 			}, smtpclient.Hooks{})
 
 			_, reading := inbox.NewestMessages(t.Context(), a.imap(), 1)
-			_, token := a.owner.b.oauthClient(a.MailAccount, mailSecret{Client: "secret"}).Renewed(t.Context(), oauth.Tokens{})
+			_, token := a.owner.b.oauthClient(a.MailAccount, mailSecret{Client: "secret"}).RefreshTokens(t.Context(), oauth.Tokens{})
 			for _, err := range []error{sending, reading, token} {
 				if err == nil || strings.Contains(err.Error(), "alarm.networks") == tc.reached {
 					t.Errorf("the error is %v", err)

@@ -19,7 +19,7 @@ import (
 const problemNoticeDelay = 30 * time.Second
 
 // startupGrace is how long a new leader needs to find out whether a server is still unreachable.
-const startupGrace = maildial.ConnectTime + 10*time.Second
+const startupGrace = maildial.DialTimeout + 10*time.Second
 
 // accountWorker holds the goroutines that the leader runs for one account.
 type accountWorker struct {

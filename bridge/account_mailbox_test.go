@@ -78,13 +78,13 @@ func TestSharedMailboxNeedsConfirmation(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	d, err := r.b.BeginDevice(t.Context(), boss, "help")
+	d, err := r.b.BeginDeviceFlow(t.Context(), boss, "help")
 	if err != nil {
 		t.Fatal(err)
 	}
 
 	m.TypeCode("ana@desk.test")
-	if _, err := r.b.FinishDevice(t.Context(), boss, d.Handle); err != nil {
+	if _, err := r.b.PollDeviceFlow(t.Context(), boss, d.Handle); err != nil {
 		t.Fatal(err)
 	}
 

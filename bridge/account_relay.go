@@ -47,5 +47,5 @@ func (a *mailAccount) relayCredentials(ctx context.Context, offers func(string) 
 	if !x.Relay.isFor(&a.MailAccount) {
 		return nil, errServersChanged
 	}
-	return oauth.Password(a.RelayUser, x.Relay.Password, offers)
+	return oauth.NewPasswordClient(a.RelayUser, x.Relay.Password, offers)
 }

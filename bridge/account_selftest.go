@@ -88,8 +88,8 @@ func (b *Bridge) accountForAdmin(ctx context.Context, by desk.Actor, id string) 
 // ErrNoAccounts means that stored mail accounts are disabled by Config.NoAccounts.
 var ErrNoAccounts = &oauth.Error{Why: "mail accounts are disabled on this desk by mail.accounts = false", Final: true}
 
-// Testing reports whether a self-test of the account is queued or running on this node.
-func (b *Bridge) Testing(id string) bool {
+// IsSelfTestRunning reports whether a self-test of the account is queued or running on this node.
+func (b *Bridge) IsSelfTestRunning(id string) bool {
 	b.accounts.mu.Lock()
 	defer b.accounts.mu.Unlock()
 	return b.accounts.testing[id]

@@ -197,8 +197,8 @@ func (b *Bridge) SignInURL(ctx context.Context, by desk.Actor, id, redirect stri
 	return a.client.SignInURL(redirect, state, verifier, cmp.Or(a.User, a.Address))
 }
 
-// FinishPasted completes a sign-in from the redirect URL that the admin copied from the browser.
-func (b *Bridge) FinishPasted(ctx context.Context, by desk.Actor, address string) (id string, err error) {
+// FinishSignInFromURL completes a sign-in from the redirect URL that the admin copied from the browser.
+func (b *Bridge) FinishSignInFromURL(ctx context.Context, by desk.Actor, address string) (id string, err error) {
 	at, err := url.Parse(strings.TrimSpace(address))
 	if err != nil || at.Query().Get("state") == "" {
 		return "", &oauth.Error{Why: "that isn't the URL that the sign-in redirected to; it begins with " + desk.PastedRedirect + "/?", Final: true}
@@ -222,14 +222,14 @@ func (b *Bridge) FinishSignIn(ctx context.Context, by desk.Actor, redirect, stat
 	})
 }
 
-// BeginDevice starts a device authorization flow.
-func (b *Bridge) BeginDevice(ctx context.Context, by desk.Actor, id string) (desk.MailDeviceCode, error) {
+// BeginDeviceFlow starts a device authorization flow.
+func (b *Bridge) BeginDeviceFlow(ctx context.Context, by desk.Actor, id string) (desk.MailDeviceCode, error) {
 	a, err := b.loadOAuthAccount(ctx, by, id)
 	if err != nil {
 		return desk.MailDeviceCode{}, err
 	}
 
-	d, err := a.client.Device(ctx)
+	d, err := a.client.StartDeviceFlow(ctx)
 	if err != nil {
 		return desk.MailDeviceCode{}, err
 	}
@@ -241,9 +241,9 @@ func (b *Bridge) BeginDevice(ctx context.Context, by desk.Actor, id string) (des
 	return desk.MailDeviceCode{URL: d.URL, Code: d.UserCode, Handle: handle, Every: d.Every, Expires: d.Expires}, err
 }
 
-// FinishDevice polls a device flow once. It returns desk.ErrMailCodePending until the code is
+// PollDeviceFlow polls a device flow once. It returns desk.ErrMailCodePending until the code is
 // entered.
-func (b *Bridge) FinishDevice(ctx context.Context, by desk.Actor, handle string) (id string, err error) {
+func (b *Bridge) PollDeviceFlow(ctx context.Context, by desk.Actor, handle string) (id string, err error) {
 	flow, err := b.openSignIn(by, handle)
 	if err != nil {
 		return "", err

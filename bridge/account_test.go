@@ -76,17 +76,17 @@ func (r *serverRig) restart() {
 // signInByDevice completes the device flow for the account.
 func (r *serverRig) signInByDevice(p *mailtest.Provider) {
 	r.t.Helper()
-	d, err := r.b.BeginDevice(r.t.Context(), boss, "help")
+	d, err := r.b.BeginDeviceFlow(r.t.Context(), boss, "help")
 	if err != nil {
 		r.t.Fatal(err)
 	}
-	if _, err := r.b.FinishDevice(r.t.Context(), boss, d.Handle); !errors.Is(err, desk.ErrMailCodePending) {
+	if _, err := r.b.PollDeviceFlow(r.t.Context(), boss, d.Handle); !errors.Is(err, desk.ErrMailCodePending) {
 		r.t.Fatalf("nobody has typed the code: %v", err)
 	}
 
 	p.TypeCode("desk@desk.test")
-	if id, err := r.b.FinishDevice(r.t.Context(), boss, d.Handle); id != "help" || err != nil {
-		r.t.Fatalf("FinishDevice = %q, %v; want help", id, err)
+	if id, err := r.b.PollDeviceFlow(r.t.Context(), boss, d.Handle); id != "help" || err != nil {
+		r.t.Fatalf("PollDeviceFlow = %q, %v; want help", id, err)
 	}
 }
 

@@ -134,7 +134,7 @@ func (a *mailAccount) refresh(ctx context.Context) {
 	detached, cancel := context.WithTimeout(context.WithoutCancel(ctx), commitTimeout+tokenTimeout)
 	defer cancel()
 
-	got, err := a.owner.b.oauthClient(a.MailAccount, x).Renewed(detached, x.Tokens)
+	got, err := a.owner.b.oauthClient(a.MailAccount, x).RefreshTokens(detached, x.Tokens)
 	if err == nil {
 		a.markReplaced(x.Tokens.Access)
 		x.Tokens = got

@@ -25,7 +25,7 @@ func (b *Bridge) HasProblemTarget(ctx context.Context) bool {
 	}
 
 	return slices.ContainsFunc(b.webhooks.list(ctx), func(hook desk.WebhookView) bool {
-		return receivesProblems(hook) && b.WebhookTrouble(hook, b.cfg.Now()) == ""
+		return receivesProblems(hook) && b.DescribeWebhookProblem(hook, b.cfg.Now()) == ""
 	})
 }
 

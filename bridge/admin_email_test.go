@@ -29,7 +29,7 @@ func (f *failOnceTransport) Send(_ context.Context, m smtpclient.Mail, _ smtpcli
 
 func TestEmailAdminsFallsBackOnAnotherAccount(t *testing.T) {
 	for kind, want := range map[smtpclient.Kind][]string{
-		smtpclient.Account:        {"reference@desk.test", "digital@desk.test"},
+		smtpclient.AccountFailure: {"reference@desk.test", "digital@desk.test"},
 		smtpclient.OutcomeUnknown: {"reference@desk.test"}, // it may have arrived
 	} {
 		r := newRig(t)

@@ -196,9 +196,9 @@ func (b *Bridge) failedBackup(r desk.Reader) (*webhook.Alert, error) {
 	}, nil
 }
 
-// NodesAlert sends a cluster alert from any node, bypassing the Raft log. Without a quorum it goes
+// SendClusterAlert sends a cluster alert from any node, bypassing the Raft log. Without a quorum it goes
 // only to webhooks, not by email.
-func (b *Bridge) NodesAlert(ctx context.Context, head, text string, majority bool) {
+func (b *Bridge) SendClusterAlert(ctx context.Context, head, text string, majority bool) {
 	a := webhook.Alert{Kind: "nodes", Head: head, Said: text, Board: b.pageURL("/nodes")}
 	b.notifier.Notify(a)
 	b.webhooks.sendDirect(ctx, a)

@@ -74,7 +74,7 @@ type Config struct {
 	LMTP     bool         // serve LMTP instead of SMTP on Listen
 	StartTLS *tls.Config  // enables STARTTLS on Listen if not nil
 	Trust    mail.AuthTrust
-	// Shared is set if ShareLocal has already copied LocalConfig.Account to the store.
+	// Shared is set if ShareConfiguredAccount has already copied LocalConfig.Account to the store.
 	Shared bool
 	// NoAccounts disables the stored mail accounts: no sending, fetching or token refreshes.
 	NoAccounts bool

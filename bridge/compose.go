@@ -297,7 +297,7 @@ func (b *Bridge) draft(t *thread, x *desk.ComposeMail) mail.Draft {
 func recipients(all []string, ticket *desk.Ticket, self mail.Address) (to, cc []mail.Address) {
 	for _, a := range all {
 		switch {
-		case !mail.Sendable(a):
+		case !mail.IsSendableAddress(a):
 		case len(to) > 0:
 			cc = append(cc, mail.Address{Addr: a})
 		case strings.EqualFold(a, ticket.Email):

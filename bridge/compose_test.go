@@ -268,12 +268,12 @@ func TestSameMailOnAnyNode(t *testing.T) {
 func TestKeys(t *testing.T) {
 	desk1 := mail.Key{ID: 'a', Secret: bytes.Repeat([]byte{1}, 32)}
 	desk2 := mail.Key{ID: 'b', Secret: bytes.Repeat([]byte{2}, 32)}
-	old, err := Keys(desk1)
+	old, err := DeriveKeyring(desk1)
 	if err != nil {
 		t.Fatal(err)
 	}
 
-	both, err := Keys(desk2, desk1)
+	both, err := DeriveKeyring(desk2, desk1)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -293,7 +293,7 @@ func TestKeys(t *testing.T) {
 	}
 
 	for name, keys := range map[string][]mail.Key{"none": nil, "a capital letter": {{ID: 'A', Secret: desk1.Secret}}, "twice the same letter": {desk1, {ID: 'a', Secret: desk2.Secret}}} {
-		if _, err := Keys(keys...); err == nil {
+		if _, err := DeriveKeyring(keys...); err == nil {
 			t.Errorf("%s: no error", name)
 		}
 	}

@@ -71,7 +71,7 @@ func (t *thread) answeredEmail() *desk.TicketEntry {
 
 // subjectIsFlagged reports whether e may repeat redacted text, or took its subject from an email that may.
 func (t *thread) subjectIsFlagged(e *desk.TicketEntry) bool {
-	first := slices.IndexFunc(t.before, func(earlier *desk.TicketEntry) bool { return mail.SameTopic(e.Subject, earlier.Subject) })
+	first := slices.IndexFunc(t.before, func(earlier *desk.TicketEntry) bool { return mail.SameSubject(e.Subject, earlier.Subject) })
 	return e.MayRepeat || (first >= 0 && t.before[first].MayRepeat)
 }
 

@@ -16,10 +16,10 @@ import (
 	"refdesk/bridge/mail"
 )
 
-// Keys derives the mail keyring from the desk keys. The first key signs. After a rotation, the old
+// DeriveKeyring derives the mail keyring from the desk keys. The first key signs. After a rotation, the old
 // key stays in the list under its ID, for the two years in which replies to old messages are
 // accepted.
-func Keys(desk ...mail.Key) (mail.Keyring, error) {
+func DeriveKeyring(desk ...mail.Key) (mail.Keyring, error) {
 	keys := make([]mail.Key, len(desk))
 	for i, k := range desk {
 		secret, err := hkdf.Key(sha256.New, k.Secret, nil, "refdesk mail tokens "+string(k.ID), 32)
@@ -47,7 +47,7 @@ type derivedKeys struct {
 }
 
 func deriveKeys(cfg Config) (derivedKeys, error) {
-	ring, err := Keys(cfg.DeskKeys...)
+	ring, err := DeriveKeyring(cfg.DeskKeys...)
 	if err != nil {
 		return derivedKeys{}, err
 	}

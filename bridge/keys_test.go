@@ -11,7 +11,7 @@ import (
 
 func TestMailKeyExpiresWithoutRestart(t *testing.T) {
 	oldKey := mail.Key{ID: 'a', Secret: []byte("the first desk key")}
-	oldRing, err := Keys(oldKey)
+	oldRing, err := DeriveKeyring(oldKey)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -21,7 +21,7 @@ type LocalConfig struct {
 	FromName string
 	// DKIM holds the signing keys for the desk's domain. Leave it empty if the mail server signs.
 	DKIM []smtpclient.DKIMKey
-	// Account is the account in the configuration file, if any. ShareLocal replicates it.
+	// Account is the account in the configuration file, if any. ShareConfiguredAccount replicates it.
 	Account LocalAccount
 }
 
@@ -39,8 +39,8 @@ func newLocal(l LocalConfig) *LocalConfig {
 	return &l
 }
 
-// Change applies a new configuration. Messages in flight finish with the old one.
-func (b *Bridge) Change(ctx context.Context, l LocalConfig) error {
+// Reconfigure applies a new configuration. Messages in flight finish with the old one.
+func (b *Bridge) Reconfigure(ctx context.Context, l LocalConfig) error {
 	current := newLocal(l)
 	if reflect.DeepEqual(b.local.Load(), current) {
 		return nil
@@ -62,13 +62,13 @@ func (b *Bridge) digest(a LocalAccount) string {
 	return hex.EncodeToString(sum.Sum(nil)[:16])
 }
 
-// ShareLocal copies the configured account to the store, so that every node uses it and admins can
+// ShareConfiguredAccount copies the configured account to the store, so that every node uses it and admins can
 // edit it. It returns a digest to pass as last in the next call, and does nothing if the
 // configuration is unchanged.
 //
 // The first call on a joined node, whose configuration came from the cluster, keeps the stored
 // account.
-func (b *Bridge) ShareLocal(ctx context.Context, last string, joined bool) (current string, err error) {
+func (b *Bridge) ShareConfiguredAccount(ctx context.Context, last string, joined bool) (current string, err error) {
 	own := b.local.Load().Account
 	current = b.digest(own)
 	if b.cfg.NoAccounts || current == last {

@@ -38,7 +38,7 @@ func TestConfiguredAccountIsReloaded(t *testing.T) {
 		IMAPTLS:  maildial.NoTLS,
 		IMAPUser: "desk",
 	}}}
-	if err := a.b.Change(t.Context(), now); err != nil {
+	if err := a.b.Reconfigure(t.Context(), now); err != nil {
 		t.Fatal(err)
 	}
 	n := a.answer(ticket, "On the second floor.")
@@ -53,7 +53,7 @@ func TestConfiguredAccountIsReloaded(t *testing.T) {
 		box := a.b.accounts.mailboxes[desk.ConfiguredMail]
 		return box != nil && box.Health().Why != ""
 	})
-	if err := a.b.Change(t.Context(), LocalConfig{}); err != nil {
+	if err := a.b.Reconfigure(t.Context(), LocalConfig{}); err != nil {
 		t.Fatal(err)
 	}
 	if !a.b.Captured() {
@@ -74,7 +74,7 @@ func TestConfiguredAccountIsShared(t *testing.T) {
 	r.newBridge()
 	share := func(last string, joined bool) string {
 		t.Helper()
-		now, err := r.b.ShareLocal(t.Context(), last, joined)
+		now, err := r.b.ShareConfiguredAccount(t.Context(), last, joined)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -113,7 +113,7 @@ func TestConfiguredAccountIsShared(t *testing.T) {
 	}
 
 	r.cfg.Account.Password = "two"
-	if err := r.b.Change(t.Context(), r.cfg.LocalConfig); err != nil {
+	if err := r.b.Reconfigure(t.Context(), r.cfg.LocalConfig); err != nil {
 		t.Fatal(err)
 	}
 

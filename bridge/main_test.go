@@ -194,7 +194,7 @@ func (s *scripted) calls() int {
 func (r *rig) useTransport(s *scripted) {
 	r.t.Helper()
 	r.cfg.Account.Server = "mail.example:587"
-	if err := r.b.Change(r.t.Context(), r.cfg.LocalConfig); err != nil {
+	if err := r.b.Reconfigure(r.t.Context(), r.cfg.LocalConfig); err != nil {
 		r.t.Fatal(err)
 	}
 	r.b.testTransport = func() smtpclient.Transport { return s }

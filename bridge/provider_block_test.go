@@ -36,7 +36,7 @@ func TestBlockedMailboxKeepsItsQueue(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if _, err := o.b.FinishPasted(t.Context(), boss, o.identity.SignIn(page, "ana@desk.test").String()); err != nil {
+			if _, err := o.b.FinishSignInFromURL(t.Context(), boss, o.identity.SignIn(page, "ana@desk.test").String()); err != nil {
 				t.Fatal(err)
 			}
 

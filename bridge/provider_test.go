@@ -49,13 +49,13 @@ func newOffice(t *testing.T) *office {
 		t.Fatal(err)
 	}
 
-	d, err := o.b.BeginDevice(t.Context(), boss, "help")
+	d, err := o.b.BeginDeviceFlow(t.Context(), boss, "help")
 	if err != nil {
 		t.Fatal(err)
 	}
 
 	o.identity.TypeCode("ana@desk.test")
-	if _, err := o.b.FinishDevice(t.Context(), boss, d.Handle); err != nil {
+	if _, err := o.b.PollDeviceFlow(t.Context(), boss, d.Handle); err != nil {
 		t.Fatal(err)
 	}
 	return o
@@ -197,10 +197,10 @@ func TestGoogleSignInMethods(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				if _, err := r.b.FinishPasted(t.Context(), boss, "http://localhost/?error=access_denied&state=x"); err == nil || !strings.Contains(err.Error(), "access_denied") {
+				if _, err := r.b.FinishSignInFromURL(t.Context(), boss, "http://localhost/?error=access_denied&state=x"); err == nil || !strings.Contains(err.Error(), "access_denied") {
 					t.Errorf("a sign-in that was cancelled: %v", err)
 				}
-				if _, err := r.b.FinishPasted(t.Context(), boss, google.SignIn(page, "desk@desk.test").String()+"\n"); err != nil {
+				if _, err := r.b.FinishSignInFromURL(t.Context(), boss, google.SignIn(page, "desk@desk.test").String()+"\n"); err != nil {
 					t.Fatal(err)
 				}
 			}

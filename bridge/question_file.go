@@ -12,16 +12,16 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// KeepFiles stores the files uploaded with a web form question on a quorum of nodes, and references
+// StoreFiles stores the files uploaded with a web form question on a quorum of nodes, and references
 // them in q. They are wrapped in an email, because tickets store patrons' files as attachments.
-func (b *Bridge) KeepFiles(ctx context.Context, q *desk.AskQuestion, files []mail.File) error {
+func (b *Bridge) StoreFiles(ctx context.Context, q *desk.AskQuestion, files []mail.File) error {
 	return b.keepFiles(ctx, q, "Question from a web form", files)
 }
 
 func (b *Bridge) keepFiles(ctx context.Context, q *desk.AskQuestion, subject string, files []mail.File) error {
 	to := mail.Address{Addr: "desk@" + b.cfg.Domain}
 	from := mail.Address{Name: q.Name, Addr: q.Email}
-	if !mail.Sendable(from.Addr) { // a missing or mistyped address must not lose the question
+	if !mail.IsSendableAddress(from.Addr) { // a missing or mistyped address must not lose the question
 		from.Addr = to.Addr
 	}
 

@@ -23,7 +23,7 @@ func TestFileOfAQuestion(t *testing.T) {
 		Question:   "Where is this?",
 	}
 
-	err := r.b.KeepFiles(t.Context(), q, []mail.File{{Name: "Grundriß.pdf", Type: "application/pdf", Data: plan}})
+	err := r.b.StoreFiles(t.Context(), q, []mail.File{{Name: "Grundriß.pdf", Type: "application/pdf", Data: plan}})
 	hash := q.Blob
 	size := q.BlobSize
 	files := q.Files
@@ -51,7 +51,7 @@ func TestFileOfAQuestion(t *testing.T) {
 
 func TestKeepFileWithUnsendableAddress(t *testing.T) {
 	q := &desk.AskQuestion{Email: "a[@patron.test", Question: "Is this right?"}
-	err := newRig(t).b.KeepFiles(t.Context(), q, []mail.File{{Name: "list.txt", Type: "text/plain", Data: []byte("Emma")}})
+	err := newRig(t).b.StoreFiles(t.Context(), q, []mail.File{{Name: "list.txt", Type: "text/plain", Data: []byte("Emma")}})
 	if err != nil || len(q.Files) != 1 {
 		t.Errorf("got %d files and error %v, want one file", len(q.Files), err)
 	}

@@ -75,7 +75,7 @@ func TestRefusalProblemQuotesLatestReply(t *testing.T) {
 
 func TestLoneRefusalFailsOnceOtherMailIsAccepted(t *testing.T) {
 	r := newRig(t)
-	spam := step{err: &smtpclient.Error{Kind: smtpclient.Never, Why: "554 spam", Unexplained: true}}
+	spam := step{err: &smtpclient.Error{Kind: smtpclient.PermanentFailure, Why: "554 spam", Unexplained: true}}
 	r.script(spam, took("q"), spam)
 	refused := r.desk.Ask("Alice", "alice@patron.test", "?")
 	accepted := r.desk.Ask("Bob", "bob@patron.test", "?")

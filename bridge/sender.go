@@ -197,7 +197,7 @@ func (s *sender) searchSent(ctx context.Context, m routedMail) {
 		found := false
 		box, err := s.b.mailboxOf(m.From)
 		if err == nil {
-			found, err = box.Sent(ctx, m.MessageID)
+			found, err = box.HasSentCopy(ctx, m.MessageID)
 		}
 		if err != nil {
 			s.b.warn(ctx, "search mailbox for message", err, "mail", m.ID)
@@ -252,5 +252,5 @@ func (b *Bridge) body(ctx context.Context, m *desk.MailOut) (body []byte, err er
 	}
 
 	plus := b.accounts.forAddress(m.From).testResult.Plus != desk.MailTestNo
-	return mail.Readdress(body, m.From, plus), nil
+	return mail.ReplaceFrom(body, m.From, plus), nil
 }

@@ -65,7 +65,7 @@ func (b *Bridge) saveCopy(ctx context.Context, m *desk.MailOut, at time.Time, ag
 	}
 
 	if again {
-		if there, err := box.Sent(ctx, m.MessageID); there || err != nil {
+		if there, err := box.HasSentCopy(ctx, m.MessageID); there || err != nil {
 			return err
 		}
 	}

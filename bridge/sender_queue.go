@@ -21,9 +21,9 @@ const libraryAccountReason = "waiting until its library's mail account is enable
 // sweepEvery is how often the sender looks past the head of the queue for messages to hold back.
 const sweepEvery = time.Minute
 
-// Stalled reports whether outgoing mail stays queued because the desk has no mail account that is
+// IsMailStalled reports whether outgoing mail stays queued because the desk has no mail account that is
 // switched on.
-func (b *Bridge) Stalled() bool { return !b.accounts.forAddress("").canSend() }
+func (b *Bridge) IsMailStalled() bool { return !b.accounts.forAddress("").canSend() }
 
 // SuspendedMail counts the due emails to patrons that wait for their library's disabled account while
 // other accounts can send. It examines desk.MaxCountedMails messages, and returns counts by account ID.
@@ -42,7 +42,7 @@ func (b *Bridge) SuspendedMail(r desk.Reader) map[string]int {
 }
 
 // suspends reports whether the messages routed to an account wait, although other accounts can send.
-func (b *Bridge) suspends(a *mailAccount) bool { return a.Off && !b.Stalled() }
+func (b *Bridge) suspends(a *mailAccount) bool { return a.Off && !b.IsMailStalled() }
 
 // waitReason returns the LastError of messages whose account cannot send.
 func (b *Bridge) waitReason(a *mailAccount) string {

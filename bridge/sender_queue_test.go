@@ -151,7 +151,7 @@ func TestUndeliverableClearsWhenMailGoesThrough(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			r := newRig(t)
 			pass := r.manualSender(false)
-			rejected := step{err: &smtpclient.Error{Kind: smtpclient.Never, Why: "no such user", Hard: true}}
+			rejected := step{err: &smtpclient.Error{Kind: smtpclient.PermanentFailure, Why: "no such user", Hard: true}}
 			r.useTransport(&scripted{steps: []step{rejected, rejected}})
 			ticket := r.desk.Ask("Alice", "alcie@patron.test", "May I renew?")
 			n := r.answer(ticket, "Yes.")

@@ -41,7 +41,7 @@ func (s *sender) failureReport(a *sendAccount, m *desk.MailOut, e *smtpclient.Er
 	switch e.Kind {
 	case smtpclient.OutcomeUnknown:
 		return &desk.MailOutcomeUnknown{ID: m.ID, Term: s.term, Why: e.Why}
-	case smtpclient.Account:
+	case smtpclient.AccountFailure:
 		a.failures++
 		if e.Lasting {
 			a.refusals++
@@ -58,7 +58,7 @@ func (s *sender) failureReport(a *sendAccount, m *desk.MailOut, e *smtpclient.Er
 
 	a.markHealthy() // the connection and the credentials work
 
-	permanent := e.Kind == smtpclient.Never
+	permanent := e.Kind == smtpclient.PermanentFailure
 	if e.Unexplained || !permanent {
 		s.trackRefusal(m, m.To[0], e.Why, e.Unexplained)
 	}

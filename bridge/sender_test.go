@@ -64,7 +64,7 @@ func TestAnswersAreHeld(t *testing.T) {
 func TestDeliveryFailures(t *testing.T) {
 	t.Run("later: it is tried again after a while", func(t *testing.T) {
 		r := newRig(t)
-		s := r.script(failing(smtpclient.Later, "450 greylisted"))
+		s := r.script(failing(smtpclient.TemporaryFailure, "450 greylisted"))
 		ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
 		began := r.desk.Now()
 		r.run()
@@ -82,7 +82,7 @@ func TestDeliveryFailures(t *testing.T) {
 
 	t.Run("later, for three days: staff are told", func(t *testing.T) {
 		r := newRig(t)
-		full := failing(smtpclient.Later, "450 full")
+		full := failing(smtpclient.TemporaryFailure, "450 full")
 		r.script(full, full, full)
 		ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
 		n := r.answer(ticket, "Yes.")
@@ -96,7 +96,7 @@ func TestDeliveryFailures(t *testing.T) {
 
 	t.Run("never: staff are told, the address is noted", func(t *testing.T) {
 		r := newRig(t)
-		r.script(step{err: &smtpclient.Error{Kind: smtpclient.Never, Why: "550 5.1.1 no such user", Hard: true}})
+		r.script(step{err: &smtpclient.Error{Kind: smtpclient.PermanentFailure, Why: "550 5.1.1 no such user", Hard: true}})
 		ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
 		r.run()
 		r.waitForState(ticket, 2, desk.OutFailed)
@@ -144,7 +144,7 @@ func TestDeliveryFailures(t *testing.T) {
 
 	t.Run("the account: no mail is at fault, all go when it heals", func(t *testing.T) {
 		r := newRig(t)
-		s := r.script(slices.Repeat([]step{failing(smtpclient.Account, "connection refused")}, 100)...)
+		s := r.script(slices.Repeat([]step{failing(smtpclient.AccountFailure, "connection refused")}, 100)...)
 		one := r.desk.Ask("Alice", "alice@patron.test", "?")
 		two := r.desk.Ask("Bob", "bob@patron.test", "?")
 		r.run()
@@ -167,7 +167,7 @@ func TestDeliveryFailures(t *testing.T) {
 
 	t.Run("a wrong password: a long rest, unless a new one comes", func(t *testing.T) {
 		r := newRig(t)
-		s := &scripted{steps: []step{{err: &smtpclient.Error{Kind: smtpclient.Account, Why: "535 no", Lasting: true}}}}
+		s := &scripted{steps: []step{{err: &smtpclient.Error{Kind: smtpclient.AccountFailure, Why: "535 no", Lasting: true}}}}
 		r.useTransport(s)
 		ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
 		r.run()
@@ -180,7 +180,7 @@ func TestDeliveryFailures(t *testing.T) {
 		}
 
 		r.cfg.Account.Password = "new"
-		if err := r.b.Change(t.Context(), r.cfg.LocalConfig); err != nil {
+		if err := r.b.Reconfigure(t.Context(), r.cfg.LocalConfig); err != nil {
 			t.Fatal(err)
 		}
 		r.waitForState(ticket, 2, desk.OutSent)
@@ -422,7 +422,7 @@ func TestBackoff(t *testing.T) {
 func TestFirstRefusal(t *testing.T) {
 	s := &sender{b: newRig(t).b}
 	a := &sendAccount{mailAccount: s.b.accounts.forAddress("")}
-	refusal := &smtpclient.Error{Kind: smtpclient.Account, Why: "535: no", Lasting: true}
+	refusal := &smtpclient.Error{Kind: smtpclient.AccountFailure, Why: "535: no", Lasting: true}
 	for n, limit := range []time.Duration{10 * time.Second, 10 * time.Minute, 10 * time.Minute} {
 		s.failureReport(a, &desk.MailOut{QueuedAt: desk.TimeOf(s.b.cfg.Now())}, refusal, time.Time{})
 		if left := time.Until(a.pausedUntil); left > limit || left < limit/20 {
@@ -494,8 +494,8 @@ func TestAlertsOfTheDesk(t *testing.T) {
 		t.Errorf("sent %q", got)
 	}
 
-	r.b.NodesAlert(t.Context(), "The desk can't confirm anything", "No majority.", false) // no mail could leave
-	r.b.NodesAlert(t.Context(), "n2 doesn't answer", "Start it again.", true)
+	r.b.SendClusterAlert(t.Context(), "The desk can't confirm anything", "No majority.", false) // no mail could leave
+	r.b.SendClusterAlert(t.Context(), "n2 doesn't answer", "Start it again.", true)
 	if got := s.all(); len(got) != 2 || !strings.Contains(string(got[1].Body), "Start it again.") {
 		t.Errorf("sent %q", got)
 	}

@@ -165,13 +165,13 @@ func newSharedSite(t *testing.T) *site {
 	s.account.User = "ana@desk.test"
 
 	s.signIn = func(w *siteRig) {
-		d, err := w.b.BeginDevice(t.Context(), boss, "help")
+		d, err := w.b.BeginDeviceFlow(t.Context(), boss, "help")
 		if err != nil {
 			t.Fatal(err)
 		}
 
 		identity.TypeCode("ana@desk.test")
-		if _, err := w.b.FinishDevice(t.Context(), boss, d.Handle); err != nil {
+		if _, err := w.b.PollDeviceFlow(t.Context(), boss, d.Handle); err != nil {
 			t.Fatal(err)
 		}
 

@@ -106,7 +106,7 @@ func (b *Bridge) staffDraft(r desk.Reader, n *desk.StaffNotice) (d mail.Draft, n
 		to, named = recipientsText(t, entries, r.EmailedReplyRecipients(t))
 		if !noReply {
 			body += "\n\n" + to
-			relayed = strings.HasPrefix(to, mail.StaffTo) && n.Why != desk.NotSentOff
+			relayed = strings.HasPrefix(to, mail.StaffMailRecipientsLabel) && n.Why != desk.NotSentOff
 		}
 	}
 
@@ -140,11 +140,11 @@ func (b *Bridge) staffDraft(r desk.Reader, n *desk.StaffNotice) (d mail.Draft, n
 	switch {
 	case token == nil || t.Parent != 0:
 	case hasUnknownAuthor(n):
-		body = mail.StaffNoReplyHead + "\n\n" + body
+		body = mail.StaffNoReplyHeader + "\n\n" + body
 	case relayed:
-		body = mail.StaffHead + "\n\n" + body + "\n\n" + mail.StaffFoot
+		body = mail.StaffMailHeader + "\n\n" + body + "\n\n" + mail.StaffMailFooter
 	default:
-		body = mail.StaffNoReplyHead + "\n\n" + body + "\n\n" + mail.StaffNoReplyFoot
+		body = mail.StaffNoReplyHeader + "\n\n" + body + "\n\n" + mail.StaffNoReplyFooter
 	}
 
 	d.Text = body
@@ -187,7 +187,7 @@ func recipientsText(t *desk.Ticket, entries []*desk.TicketEntry, who desk.ReplyR
 	}
 
 	named = who.To
-	text = mail.StaffTo + " " + strings.Join(named, ", ")
+	text = mail.StaffMailRecipientsLabel + " " + strings.Join(named, ", ")
 	switch id := t.Identity(); {
 	case slices.ContainsFunc(named, desk.IsNoReplyAddress):
 		text += " (probably unmonitored)"
@@ -351,7 +351,7 @@ func staffText(r desk.Reader, n *desk.StaffNotice, t *desk.Ticket, entries []*de
 		}
 
 		if e.NewSubject && e.N > 1 {
-			parts = append(parts, "It has a new subject, “"+mail.Topic(e.Subject)+"”.")
+			parts = append(parts, "It has a new subject, “"+mail.BaseSubject(e.Subject)+"”.")
 		}
 		parts = append(parts, messageText(e, len(messages)))
 		if e.ArrivedLate() {

@@ -35,7 +35,7 @@ func TestNoticeInvitesNoReplyThatCannotBeSent(t *testing.T) {
 			r.desk.Admin(&desk.AssignTicket{Ticket: ticket, To: "ana"})
 
 			text := r.lastStaffMail().Text
-			if !strings.HasPrefix(text, mail.StaffNoReplyHead) || strings.Contains(text, "signature") {
+			if !strings.HasPrefix(text, mail.StaffNoReplyHeader) || strings.Contains(text, "signature") {
 				t.Errorf("got %q, want a request to answer in the ticket", text)
 			}
 

@@ -91,11 +91,11 @@ func defaultWebhookID(t target.Target) string {
 	return clean[:min(len(clean), 50)]
 }
 
-// webhookTestTimeout is how long TryWebhook waits. A later response appears in the webhook list.
+// webhookTestTimeout is how long TestWebhook waits. A later response appears in the webhook list.
 const webhookTestTimeout = 15 * time.Second
 
-// TryWebhook sends a test message and returns the resulting status, or the zero value on timeout.
-func (b *Bridge) TryWebhook(ctx context.Context, by desk.Actor, id string) (desk.WebhookStatus, error) {
+// TestWebhook sends a test message and returns the resulting status, or the zero value on timeout.
+func (b *Bridge) TestWebhook(ctx context.Context, by desk.Actor, id string) (desk.WebhookStatus, error) {
 	result, err := b.store.Do(ctx, desk.Request{Actor: by, Command: &desk.SendTestWebhook{ID: id}})
 	if err != nil {
 		return desk.WebhookStatus{}, err
@@ -117,9 +117,9 @@ func (b *Bridge) TryWebhook(ctx context.Context, by desk.Actor, id string) (desk
 // webhookFailureThreshold is how long a webhook must fail before admins are warned.
 const webhookFailureThreshold = 15 * time.Minute
 
-// WebhookTrouble describes a webhook's problem and how to fix it. It returns "" if the webhook
+// DescribeWebhookProblem describes a webhook's problem and how to fix it. It returns "" if the webhook
 // works or has failed only briefly. Times are given in now's location.
-func (b *Bridge) WebhookTrouble(w desk.WebhookView, now time.Time) string {
+func (b *Bridge) DescribeWebhookProblem(w desk.WebhookView, now time.Time) string {
 	host := (&url.URL{Host: w.Host}).Hostname()
 	if host == "localhost" {
 		host = "127.0.0.1"

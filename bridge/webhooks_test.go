@@ -183,9 +183,9 @@ func TestWebhookIsTestedAtOnce(t *testing.T) {
 	}
 	testenv.Eventually(t, "the webhook rests", func() bool { return r.webhook(id).Status.Since != 0 })
 	l.status.Store(http.StatusOK)
-	status, err := r.b.TryWebhook(t.Context(), desk.Actor{Kind: desk.AdminKind, ID: "local"}, id)
+	status, err := r.b.TestWebhook(t.Context(), desk.Actor{Kind: desk.AdminKind, ID: "local"}, id)
 	if err != nil || !status.Accepted {
-		t.Errorf("TryWebhook = %+v, %v; want a successful delivery", status, err)
+		t.Errorf("TestWebhook = %+v, %v; want a successful delivery", status, err)
 	}
 	if h := l.next(t); h.Type != "test" {
 		t.Errorf("%+v came first", h)
@@ -208,14 +208,14 @@ func TestWebhookIntoTheLibrarysNetwork(t *testing.T) {
 	r.cfg.InnerNetworks = nil
 	r.newBridge()
 	id := r.hook(l, desk.NewWebhook{Types: desk.WebhookTypes()})
-	if got := r.b.WebhookTrouble(r.webhook(id), time.Now()); !strings.Contains(got, "alarm.networks") {
+	if got := r.b.DescribeWebhookProblem(r.webhook(id), time.Now()); !strings.Contains(got, "alarm.networks") {
 		t.Errorf("before anything is sent, its problem is %q", got)
 	}
 
 	r.run()
-	status, err := r.b.TryWebhook(t.Context(), desk.Actor{Kind: desk.AdminKind, ID: "local"}, id)
+	status, err := r.b.TestWebhook(t.Context(), desk.Actor{Kind: desk.AdminKind, ID: "local"}, id)
 	if err != nil || status.Accepted || !strings.Contains(status.Answer, "isn't public") || len(l.got) > 0 {
-		t.Errorf("TryWebhook = %+v, %v after %d requests; want \"isn't public\" and no requests", status, err, len(l.got))
+		t.Errorf("TestWebhook = %+v, %v after %d requests; want \"isn't public\" and no requests", status, err, len(l.got))
 	}
 
 	for _, x := range []desk.NewWebhook{{Kind: desk.WebhookJSON, URL: "http://library.example"}, {Kind: desk.WebhookMatrix, URL: "https://m.example"}, {Kind: "pigeon", URL: "https://x.example"}} {
@@ -287,7 +287,7 @@ func TestConfiguredAlertsUseWebhookQueue(t *testing.T) {
 		t.Errorf("event = %+v, want alarm.backup with the cause in its summary", h)
 	}
 
-	r.b.NodesAlert(context.WithoutCancel(t.Context()), "The desk can't confirm anything", "No majority.", false)
+	r.b.SendClusterAlert(context.WithoutCancel(t.Context()), "The desk can't confirm anything", "No majority.", false)
 	if h := l.next(t); h.Kind != "nodes" {
 		t.Errorf("event = %+v, want kind \"nodes\"", h)
 	}
@@ -306,7 +306,7 @@ func TestWebhookThatIsGone(t *testing.T) {
 	r.desk.Ask("Mia", "mia@patron.example", "Where?")
 	l.next(t)
 	testenv.Eventually(t, "it is a problem", func() bool {
-		return strings.Contains(r.b.WebhookTrouble(r.webhook(id), time.Time{}), "410 Gone and has been disabled")
+		return strings.Contains(r.b.DescribeWebhookProblem(r.webhook(id), time.Time{}), "410 Gone and has been disabled")
 	})
 
 	end()
@@ -316,12 +316,12 @@ func TestWebhookThatIsGone(t *testing.T) {
 	r.newBridge()
 	r.run()
 	testenv.Eventually(t, "nothing waits", func() bool { return r.webhook(id).Waiting == 0 })
-	if status, err := r.b.TryWebhook(t.Context(), boss, id); err != nil || !status.Accepted || l.next(t).Type != "test" {
+	if status, err := r.b.TestWebhook(t.Context(), boss, id); err != nil || !status.Accepted || l.next(t).Type != "test" {
 		t.Fatalf("the test isn't the first thing that it gets: %+v, %v", status, err)
 	}
 
 	r.desk.Ask("Ola", "ola@patron.example", "Who?")
-	if h := l.next(t); h.Type != "ticket.opened" || r.b.WebhookTrouble(r.webhook(id), time.Now()) != "" {
+	if h := l.next(t); h.Type != "ticket.opened" || r.b.DescribeWebhookProblem(r.webhook(id), time.Now()) != "" {
 		t.Errorf("taken up again, it gets %+v", h)
 	}
 }

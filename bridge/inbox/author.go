@@ -53,8 +53,8 @@ func (ib *Inbox) authorOf(ctx context.Context, m *mail.Message, v mail.Verdict, 
 	}
 
 	isReply := slices.ContainsFunc(candidates, func(c desk.MailCandidate) bool { return c.Ticket != 0 })
-	typed, hasFields := m.Form()
-	hasFields = hasFields && len(candidates) == 0 && !m.PassesOn() // in a reply or forward, they may be quoted
+	typed, hasFields := m.FormSubmission()
+	hasFields = hasFields && len(candidates) == 0 && !m.IsForward() // in a reply or forward, they may be quoted
 	group := isList(from)
 	automated := ib.sentByWebsite(m, own)
 	ownSite := from.SameSite(ib.cfg.Domain)

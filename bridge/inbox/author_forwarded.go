@@ -15,7 +15,7 @@ import (
 // email, that is the first author quoted below it who is eligible and not staff, if there is one.
 func (ib *Inbox) forwardedAuthor(ctx context.Context, m *mail.Message, eligible func(mail.Address) bool) mail.Address {
 	original := m.ForwardedFrom()
-	if original.Addr == "" && !m.PassesOn() {
+	if original.Addr == "" && !m.IsForward() {
 		return original
 	}
 

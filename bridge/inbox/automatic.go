@@ -21,5 +21,5 @@ func (x *ingest) mayNeedAnswer(m *mail.Message, own mail.OwnIdentity, inThread b
 	}
 
 	// Outside a thread, an announcement opens a new ticket, which staff see in any case.
-	return inThread || !m.Announcement()
+	return inThread || !m.IsAnnouncement()
 }

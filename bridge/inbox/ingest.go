@@ -90,7 +90,7 @@ func (ib *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *
 	}()
 
 	v := mail.Classify(m, own)
-	x.Candidates = mail.Candidates(m, v, own)
+	x.Candidates = mail.TicketCandidates(m, v, own)
 	w := ib.authorOf(ctx, m, v, x.Candidates, own)
 	from := w.Address
 	from.Addr = mail.StoredAddress(from.Addr)
@@ -120,7 +120,7 @@ func (ib *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *
 	x.Auth = mail.Authenticate(m, trust)
 	x.Kind = v.Kind
 	x.NoQueueNotice = e.Imported || e.Replayed || ib.sentByDesk(m)
-	x.PassedOn = m.PassesOn() || ib.isOwn(from.Addr, own) || w.shared
+	x.PassedOn = m.IsForward() || ib.isOwn(from.Addr, own) || w.shared
 	senderMismatch := x.ReturnPath != "" && !sameMailbox(from.Addr, stripBATV(x.ReturnPath))
 	x.Silent = ib.suppressAck(e, m, own) || (x.Auth != desk.AuthPass && senderMismatch)
 	if w.human {
@@ -146,7 +146,7 @@ func (ib *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *
 		x.ReportedID = m.ReportedID()
 	}
 	for _, r := range v.Recipients {
-		x.Reports = append(x.Reports, desk.MailReport{Address: r.Address, Status: r.Status, Hard: r.Hard()})
+		x.Reports = append(x.Reports, desk.MailReport{Address: r.Address, Status: r.Status, Hard: r.IsHardBounce()})
 	}
 
 	token := slices.IndexFunc(x.Candidates, isStaffToken)
@@ -201,7 +201,7 @@ func (ib *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *
 // setContent sets the command's text and what was trimmed from it.
 func (x *ingest) setContent(c mail.Content, t thread) {
 	x.Subject = c.Subject
-	x.NewSubject = !slices.ContainsFunc(t.subjects, func(earlier string) bool { return mail.SameTopic(c.Subject, earlier) })
+	x.NewSubject = !slices.ContainsFunc(t.subjects, func(earlier string) bool { return mail.SameSubject(c.Subject, earlier) })
 	x.Text = c.Text
 	x.Inline = c.Inline
 

@@ -300,7 +300,7 @@ func TestSentIsFound(t *testing.T) {
 	b.server.Drop(dir, patronEmail("ours", "x", "Message-ID: <t1.2.aabcdefghijklmnop@desk.test>"))
 
 	for id, want := range map[string]bool{"<t1.2.aabcdefghijklmnop@desk.test>": true, "<t1.3.aabcdefghijklmnop@desk.test>": false} {
-		got, err := m.Sent(t.Context(), id)
+		got, err := m.HasSentCopy(t.Context(), id)
 		if err != nil || got != want {
 			t.Errorf("%s: got %v, %v, want %v", id, got, err, want)
 		}

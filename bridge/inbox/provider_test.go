@@ -268,7 +268,7 @@ func TestMailIsFiledDuringATest(t *testing.T) {
 
 	h.site.Refuse("FETCH HEADER", &imap.Error{Type: imap.StatusResponseTypeNo, Text: "No such message."})
 	for _, arrived := range []bool{false, true} {
-		found, err := v.Look([]string{"<1@patron.test>"})
+		found, err := v.FindMessages([]string{"<1@patron.test>"})
 		if err != nil || (found["<1@patron.test>"].Header != nil) != arrived {
 			t.Errorf("found %v, %v", found, err)
 		}

@@ -59,14 +59,14 @@ func withDiagnosis(err error) error {
 // Close ends the connection.
 func (s *TestSession) Close() { s.conn.close() }
 
-// LookupResult is the result of Look for one message.
+// LookupResult is the result of FindMessages for one message.
 type LookupResult struct {
 	Header []byte // nil = it has not arrived
 	Sent   bool   // the Sent folder has a copy
 }
 
-// Look searches the inbox, Done and Sent folders for the given Message-IDs.
-func (s *TestSession) Look(ids []string) (map[string]LookupResult, error) {
+// FindMessages searches the inbox, Done and Sent folders for the given Message-IDs.
+func (s *TestSession) FindMessages(ids []string) (map[string]LookupResult, error) {
 	all := map[string]LookupResult{}
 	err := s.forEachFolder(ids, func(_ string, sent bool, found map[string]imap.UID) error {
 		for id, uid := range found {
@@ -95,8 +95,8 @@ func (s *TestSession) Look(ids []string) (map[string]LookupResult, error) {
 	return all, nil
 }
 
-// Junk returns the name and message count of the Junk folder.
-func (s *TestSession) Junk() (folder string, mails uint32, err error) {
+// JunkFolder returns the name and message count of the Junk folder.
+func (s *TestSession) JunkFolder() (folder string, mails uint32, err error) {
 	err = s.conn.withTimeout(func() error {
 		folder = s.conn.specialFolder(imap.MailboxAttrJunk, "Junk")
 		if folder == "" {
@@ -112,8 +112,8 @@ func (s *TestSession) Junk() (folder string, mails uint32, err error) {
 	return folder, mails, err
 }
 
-// File moves a message to the Done folder, as Mailbox does after ingesting it.
-func (s *TestSession) File(id string) error {
+// MoveToDone moves a message to the Done folder, as Mailbox does after ingesting it.
+func (s *TestSession) MoveToDone(id string) error {
 	return s.conn.do("file a mail", func() error {
 		found, err := s.conn.find(s.mailbox.cfg.Folder, []string{id})
 		if err != nil || found[id] == 0 {

@@ -11,8 +11,8 @@ import (
 	"github.com/emersion/go-imap/v2"
 )
 
-// Sent reports whether a message is in the Sent folder or, as a copy to ourselves, in the inbox.
-func (b *Mailbox) Sent(ctx context.Context, messageID string) (bool, error) {
+// HasSentCopy reports whether a message is in the Sent folder or, as a copy to ourselves, in the inbox.
+func (b *Mailbox) HasSentCopy(ctx context.Context, messageID string) (bool, error) {
 	yes := false
 	err := b.withConn(ctx, "search for sent message", func(c *imapConn) error {
 		for _, name := range slices.Compact([]string{b.cfg.Folder, c.sentFolder()}) {

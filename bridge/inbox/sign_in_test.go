@@ -49,7 +49,7 @@ func TestLoginCommand(t *testing.T) {
 			Address: l.Addr().String(),
 			TLS:     "none",
 			Auth: func(_ context.Context, offers func(string) bool) (sasl.Client, error) {
-				return oauth.Password("desk", "deskpw", offers)
+				return oauth.NewPasswordClient("desk", "deskpw", offers)
 			},
 		}}, nil)
 

@@ -102,7 +102,7 @@ func (ib *Inbox) isPatronOf(ctx context.Context, ticket uint64, from string) boo
 // is trimmed if possible, because the next answer may quote the patron's text to others.
 func replyContent(m *mail.Message, t thread, own mail.OwnIdentity) mail.Content {
 	content := m.ReplyContent(t.Thread)
-	if t.withNotices && strings.Contains(content.Text, mail.StaffHead) {
+	if t.withNotices && strings.Contains(content.Text, mail.StaffMailHeader) {
 		if trimmed, ok := m.PatronContent(t.Thread, own); ok {
 			return trimmed
 		}

@@ -36,8 +36,8 @@ func (m *Message) CertainlyAutomatic() bool {
 	return (generated && null) || unattended || ruleReplied || fromDesk || subjectLooksAutomatic(m)
 }
 
-// Announcement reports whether m has the fields of a newsletter or a system's notification.
-func (m *Message) Announcement() bool {
+// IsAnnouncement reports whether m has the fields of a newsletter or a system's notification.
+func (m *Message) IsAnnouncement() bool {
 	return hasListFields(m.Header) || markedGenerated(m.Header) || nullSender(m)
 }
 

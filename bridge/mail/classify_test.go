@@ -83,7 +83,7 @@ func TestClassify(t *testing.T) {
 
 func TestDSNRecipients(t *testing.T) {
 	v := Classify(parse(t, dsn("Final-Recipient: rfc822; Ann@reader.example\nAction: failed\nStatus: 5.1.1 (unknown)\nDiagnostic-Code: smtp; 550 no such user\n")), testOwn(t))
-	if len(v.Recipients) != 1 || v.Recipients[0] != (Recipient{"Ann@reader.example", "failed", "5.1.1", "550 no such user"}) || !v.Recipients[0].Hard() || v.ReturnedID != "<x@library.example>" {
+	if len(v.Recipients) != 1 || v.Recipients[0] != (Recipient{"Ann@reader.example", "failed", "5.1.1", "550 no such user"}) || !v.Recipients[0].IsHardBounce() || v.ReturnedID != "<x@library.example>" {
 		t.Errorf("got %+v", v)
 	}
 }
@@ -146,6 +146,6 @@ func FuzzClassify(f *testing.F) {
 			t.Errorf("a person's mail became a bounce: %+v", v)
 		}
 
-		Candidates(m, v, own)
+		TicketCandidates(m, v, own)
 	})
 }

@@ -163,7 +163,7 @@ func (d Draft) check() error {
 	}
 
 	for _, a := range all {
-		if !Sendable(a.Addr) {
+		if !IsSendableAddress(a.Addr) {
 			errs = append(errs, errors.New("a sender or recipient is not an address")) // unnamed, since alerts quote this
 		}
 	}
@@ -184,8 +184,8 @@ func (d Draft) check() error {
 	return nil
 }
 
-// Sendable reports whether an address, as returned by StoredAddress, is valid in a header.
-func Sendable(addr string) bool {
+// IsSendableAddress reports whether an address, as returned by StoredAddress, is valid in a header.
+func IsSendableAddress(addr string) bool {
 	return addrOK().MatchString(addr) && utf8.ValidString(addr) && oneLine(addr) == addr
 }
 

@@ -166,8 +166,8 @@ func (m *Message) ForwardedText() string {
 	return strings.Join(all, "\n\n")
 }
 
-// PassesOn reports whether the message forwards another one.
-func (m *Message) PassesOn() bool {
+// IsForward reports whether the message forwards another one.
+func (m *Message) IsForward() bool {
 	return len(m.Forwarded) > 0 || m.HasForwardPrefix()
 }
 

@@ -23,8 +23,8 @@ type Recipient struct {
 // Microsoft also uses for blocked accounts), and the daily recipient limit.
 var senderStatuses = []string{"5.1.7", "5.1.8", "5.1.90"}
 
-// Hard reports whether this is a hard bounce: the address is invalid, not just full or unreachable.
-func (r Recipient) Hard() bool {
+// IsHardBounce reports whether this is a hard bounce: the address is invalid, not just full or unreachable.
+func (r Recipient) IsHardBounce() bool {
 	if slices.Contains(senderStatuses, r.Status) {
 		return false
 	}

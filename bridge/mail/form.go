@@ -17,9 +17,9 @@ var (
 // formLines is how many lines of a mail are searched for a form's fields.
 const formLines = 200
 
-// Form reports whether the text is a web form submission, and returns the name and address entered,
+// FormSubmission reports whether the text is a web form submission, and returns the name and address entered,
 // if any.
-func (m *Message) Form() (who Address, ok bool) {
+func (m *Message) FormSubmission() (who Address, ok bool) {
 	lines := strings.SplitN(m.Text, "\n", formLines+1)
 	lines = lines[:min(len(lines), formLines)]
 	var names []string

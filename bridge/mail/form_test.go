@@ -13,14 +13,14 @@ func FuzzWriter(f *testing.F) {
 	f.Add("Begin forwarded message:\n\n> From: Mara\n> <mara@patron.test>\n> Subject: Loans\n\nHello", "Fwd: Loans")
 	f.Fuzz(func(t *testing.T, text, subject string) {
 		m := &Message{Text: text, Subject: subject}
-		typed, _ := m.Form()
+		typed, _ := m.FormSubmission()
 		for _, who := range []Address{typed, m.ForwardedFrom()} {
 			if who.Addr != "" && !strings.Contains(who.Addr, "@") {
 				t.Errorf("%q names %q", text, who.Addr)
 			}
 		}
 
-		if !SameTopic(subject, subject) {
+		if !SameSubject(subject, subject) {
 			t.Errorf("%q is new beside itself", subject)
 		}
 	})

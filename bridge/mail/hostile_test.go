@@ -72,7 +72,7 @@ func BenchmarkHostile(b *testing.B) {
 					m := Parse(b.Context(), strings.NewReader(raw))
 					Classify(m, OwnIdentity{})
 					Authenticate(m, AuthTrust{})
-					m.Form()
+					m.FormSubmission()
 					m.ForwardedFrom()
 					m.QuotedAuthors()
 					m.Body()

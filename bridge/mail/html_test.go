@@ -54,7 +54,7 @@ func TestPageKeepsMeaning(t *testing.T) {
 		{`<table><tr style="text-decoration:line-through"><td colspan=2>a`, `<table><tr><td colspan="2"><s>a</s></td></tr></table>`},
 	} {
 		m := &Message{HTML: tc.html, HTMLWhole: true}
-		if got := m.Page(shownPicture).HTML; got != tc.want {
+		if got := m.SafeHTML(shownPicture).HTML; got != tc.want {
 			t.Errorf("%s: got %q, want %q", tc.html, got, tc.want)
 		}
 	}

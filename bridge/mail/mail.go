@@ -3,7 +3,7 @@
 // Package mail parses, classifies and composes email. It does no I/O of its own.
 //
 // [Parse] always returns a [Message], and lists any problems in it. [Trim] removes quoted text, but
-// never inline replies. [Classify] detects automatic messages, and [Candidates] lists the tickets
+// never inline replies. [Classify] detects automatic messages, and [TicketCandidates] lists the tickets
 // that a message may belong to. [Compose] encodes an outgoing message deterministically. Decisions
 // based on these results are left to cluster/desk.
 //

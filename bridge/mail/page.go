@@ -21,9 +21,9 @@ type Page struct {
 // maxPage is the output size in bytes at which rendering stops.
 const maxPage = 4 << 20
 
-// Page renders the message as safe HTML. picture maps a Content-ID to the inline image's URL, or to
+// SafeHTML renders the message as safe HTML. picture maps a Content-ID to the inline image's URL, or to
 // "" if there is no such image.
-func (m *Message) Page(picture func(id string) string) Page {
+func (m *Message) SafeHTML(picture func(id string) string) Page {
 	if strings.TrimSpace(m.HTML) == "" || !m.HTMLWhole {
 		return Page{HTML: `<div class="as-typed">` + html.EscapeString(m.Text) + "</div>"}
 	}

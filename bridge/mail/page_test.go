@@ -31,11 +31,11 @@ func TestPage(t *testing.T) {
 		`<form action="https://evil.example"><input name=password><textarea>x</textarea></form>a`:    `a`,
 		`<svg><script>1</script></svg><iframe src=x>y</iframe><object data=x>z</object>b`:            `b`,
 	} {
-		if got := (&Message{HTML: in, HTMLWhole: true}).Page(shownPicture); got.HTML != want {
+		if got := (&Message{HTML: in, HTMLWhole: true}).SafeHTML(shownPicture); got.HTML != want {
 			t.Errorf("%s\n got %s\nwant %s", in, got.HTML, want)
 		}
 	}
-	if got := (&Message{Text: "a <b>\n> c"}).Page(shownPicture); got.HTML != `<div class="as-typed">a &lt;b&gt;`+"\n&gt; c</div>" {
+	if got := (&Message{Text: "a <b>\n> c"}).SafeHTML(shownPicture); got.HTML != `<div class="as-typed">a &lt;b&gt;`+"\n&gt; c</div>" {
 		t.Errorf("a text: %s", got.HTML)
 	}
 }
@@ -49,7 +49,7 @@ func FuzzPage(f *testing.F) {
 	f.Add(`<p>a</p><img src=cid:shot alt='"><script>'><a href="http://x/&quot;onclick=y">b</a>`)
 	f.Add("<table><tr><td><table><li></tr>\x00<scr\x00ipt>")
 	f.Fuzz(func(t *testing.T, in string) {
-		p := (&Message{HTML: in, HTMLWhole: true}).Page(shownPicture)
+		p := (&Message{HTML: in, HTMLWhole: true}).SafeHTML(shownPicture)
 		open := 0
 		z := html.NewTokenizer(strings.NewReader(p.HTML))
 		for {

@@ -15,13 +15,13 @@ var senderField = sync.OnceValue(func() *regexp.Regexp {
 	return regexp.MustCompile(`(?m)^(From|Reply-To):.*\n([ \t].*\n)*`)
 })
 
-// Readdress returns a message made by Compose with another address in From. The tag in Reply-To
+// ReplaceFrom returns a message made by Compose with another address in From. The tag in Reply-To
 // moves to that address; if plus addressing is unavailable, Reply-To is dropped. A message that is
 // already from that address, or whose From cannot be parsed, is returned unchanged.
-func Readdress(raw []byte, from string, plus bool) []byte {
+func ReplaceFrom(raw []byte, from string, plus bool) []byte {
 	end := bytes.Index(raw, []byte("\r\n\r\n"))
 	parsed, err := stdmail.ReadMessage(bytes.NewReader(raw))
-	if err != nil || end < 0 || !Sendable(from) {
+	if err != nil || end < 0 || !IsSendableAddress(from) {
 		return raw
 	}
 	old, err := stdmail.ParseAddress(parsed.Header.Get("From"))

@@ -74,7 +74,7 @@ func gapsIn(text string) (gaps []gap) {
 func findSubjectGaps(t Thread) []gap {
 	var topics []string
 	for _, subject := range t.Removals.Subjects {
-		topics = append(topics, Topic(subject))
+		topics = append(topics, BaseSubject(subject))
 	}
 	return findGaps(topics)
 }

@@ -28,7 +28,7 @@ func (c *comparison) checkSubject(subject string) checkedSubject {
 
 	return checkedSubject{
 		text:        masked,
-		doubtful:    len(c.subjectGaps) > 0 && Topic(masked) != "" && !c.isThreadSubject(masked),
+		doubtful:    len(c.subjectGaps) > 0 && BaseSubject(masked) != "" && !c.isThreadSubject(masked),
 		unconfirmed: slices.ContainsFunc(spans, unquoted),
 	}
 }
@@ -40,7 +40,7 @@ func (c *comparison) maskSubject(subject string, accept func(string, gap) bool) 
 		return subject, nil
 	}
 
-	topic := Topic(subject)
+	topic := BaseSubject(subject)
 	masked = fillGaps(topic, c.subjectGaps, func(s *searchText, p span, g gap) bool {
 		text := s.text[p.from:p.to]
 		ok := isShortPhrase(text) && accept(text, g)
@@ -66,10 +66,10 @@ func fitsQuotedSubject(text string, g gap) bool {
 
 // isThreadSubject reports whether the thread has a subject as it is, apart from added prefixes.
 func (c *comparison) isThreadSubject(subject string) bool {
-	topic := fingerprint(Topic(subject))
+	topic := fingerprint(BaseSubject(subject))
 	return slices.ContainsFunc(slices.Concat(c.thread.Subjects, c.thread.Removals.Subjects), func(earlier string) bool {
-		own := fingerprint(Topic(earlier))
-		return own != "" && strings.HasSuffix(topic, own) && SameTopic(subject, earlier)
+		own := fingerprint(BaseSubject(earlier))
+		return own != "" && strings.HasSuffix(topic, own) && SameSubject(subject, earlier)
 	})
 }
 

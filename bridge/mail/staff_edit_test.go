@@ -24,8 +24,8 @@ const (
 	enquiry    = "Hello,\n\nHow do I get the 1921 census volumes?\n\nAnd can I take them home?\n\n" + censusLink + "\n\n" + reference +
 		"\n\n国勢調査の本は借りられますか。\n\nI am at the café, 12 High Street, 020 7946 0000, www.jon.example 😊\n\nThanks,\nJon"
 	assignment   = "admin has assigned you ticket 20, “Census”. Latest message from Jon Reyes:"
-	notification = mail.StaffHead + "\n\n" + assignment + "\n\n" + enquiry + "\n\n" + mail.StaffTo + " jon@uni.example\n\n" +
-		"No reply goes to ruth@uni.example.\n\n" + ticketURL + "\n\n" + mail.StaffFoot
+	notification = mail.StaffMailHeader + "\n\n" + assignment + "\n\n" + enquiry + "\n\n" + mail.StaffMailRecipientsLabel + " jon@uni.example\n\n" +
+		"No reply goes to ruth@uni.example.\n\n" + ticketURL + "\n\n" + mail.StaffMailFooter
 
 	deskWrote  = "On 2 Jan 2027, at 10:40, Library <help@desk.test> wrote:\n"
 	deskHeader = "-----Original Message-----\nFrom: Library <help@desk.test>\nSent: 2 January 2027 10:40\nTo: Ana\nSubject: Census [#20]\n\n"
@@ -86,8 +86,8 @@ func TestQuoteWithoutAnswersIsDropped(t *testing.T) {
 		"ASCII":                 changed("é", "e", "“", `"`, "😊", "?", "国勢調査の本は借りられますか。", "???"),
 		"damaged characters":    changed("é", "\ufffd", "“", "â€œ", "”", "&rdquo;", "😊", "[image: 😊]"),
 		"only the question":     "And can I take them home?",
-		"no head":               caution + changed(mail.StaffHead, ""),
-		"no foot":               changed(mail.StaffFoot, legalText),
+		"no head":               caution + changed(mail.StaffMailHeader, ""),
+		"no foot":               changed(mail.StaffMailFooter, legalText),
 		"deleted words":         changed("the 1921 census", "[...]", reference, ""),
 	} {
 		for _, quote := range quotesOf(text) {
@@ -145,7 +145,7 @@ func TestAnswerInQuoteIsHeld(t *testing.T) {
 		"Broken.":                  changed(censusLink, "https://scan.example/s/"+strings.Repeat("a", 45)+"\nBroken."),
 		"Yes":                      changed(assignment, "Yes"),
 		"Bring ID":                 notification + " Bring ID",
-		"home? No":                 "And can I take them home? No\n\n" + mail.StaffFoot,
+		"home? No":                 "And can I take them home? No\n\n" + mail.StaffMailFooter,
 		"Reference only":           "And can I take them home? Reference only",
 		"https://lib.example/last": "How do I get the 1921 census volumes? https://lib.example/last",
 	} {
@@ -178,7 +178,7 @@ func TestTextAroundStoredNotification(t *testing.T) {
 		"announced answer above":     {"See my answer below.\n\n" + deskHeader + "Floor 3.\n\n" + notification, held},
 		"answer in a short quote":    {"Hi,\n\n" + deskWrote + "> And can I take them home?\n> Sorry, never.", held},
 		"unknown banner, footer":     {"Yes.\n\n" + deskHeader + "Think first!\n\n" + notification + "\n\nTop for research", "Yes."},
-		"footer of a short quote":    {"Yes.\n\n" + deskHeader + mail.StaffHead + "\n\nThe best for research", "Yes."},
+		"footer of a short quote":    {"Yes.\n\n" + deskHeader + mail.StaffMailHeader + "\n\nThe best for research", "Yes."},
 		"wrapped without prefix":     {"Yes.\n\n" + strings.Replace(whole, "from Jon", "from\nJon", 1), "Yes."},
 		"reference list":             {list, list},
 		"reversed list":              {reversed, reversed},
@@ -307,7 +307,7 @@ func TestOnlyInsertionsHoldAReply(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		var kept []string
 		for p := range strings.SplitSeq(notification, "\n\n") {
-			if p == mail.StaffHead || p == mail.StaffFoot || rapid.Bool().Draw(t, "keep") {
+			if p == mail.StaffMailHeader || p == mail.StaffMailFooter || rapid.Bool().Draw(t, "keep") {
 				kept = append(kept, p)
 			}
 		}
@@ -343,8 +343,8 @@ func FuzzStaffContent(f *testing.F) {
 
 	f.Fuzz(func(t *testing.T, question, reply string) {
 		question = strings.ReplaceAll(strings.ToValidUTF8(question[:min(len(question), 900)], ""), "\r", "")
-		thread := mail.Thread{Notification: mail.StaffHead + "\n\n" + question + "\n\n" + mail.StaffFoot}
-		if _, got := (&mail.Message{Text: reply}).StaffContent(thread, 20, mail.OwnIdentity{}); !got.Mixed && strings.Contains(got.Text, mail.StaffHead) {
+		thread := mail.Thread{Notification: mail.StaffMailHeader + "\n\n" + question + "\n\n" + mail.StaffMailFooter}
+		if _, got := (&mail.Message{Text: reply}).StaffContent(thread, 20, mail.OwnIdentity{}); !got.Mixed && strings.Contains(got.Text, mail.StaffMailHeader) {
 			t.Errorf("got %q, want no text of the notification", got.Text)
 		}
 

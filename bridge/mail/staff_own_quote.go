@@ -75,7 +75,7 @@ func markAsText(lines []line) {
 func isWholeNotification(block []line) bool {
 	key := fingerprint(unwrap(block))
 	has := func(sentence string) bool { return strings.Contains(key, fingerprint(sentence)) }
-	return (has(StaffHead) && has(StaffFoot)) || (has(StaffNoReplyHead) && has(StaffNoReplyFoot))
+	return (has(StaffMailHeader) && has(StaffMailFooter)) || (has(StaffNoReplyHeader) && has(StaffNoReplyFooter))
 }
 
 // hasEmailText reports whether a block without quote prefixes has an attribution, a header, a banner, or text

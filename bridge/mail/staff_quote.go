@@ -15,7 +15,7 @@ func (c *comparison) stripNotification(reply Reply, o TrimOptions, staffOnly fun
 	lines := c.withOwnQuotations(textLines(text), staffOnly)
 	blocks := quoteBlocks(splitSegments(lines, nil))
 
-	isHead := func(l line) bool { return strings.Contains(l.plain, StaffHead) }
+	isHead := func(l line) bool { return strings.Contains(l.plain, StaffMailHeader) }
 	head := slices.IndexFunc(lines, isHead)
 	if head < 0 && reply.Shown == ShownTop && slices.ContainsFunc(c.lines, isHead) {
 		head = len(lines) // the notification is already trimmed

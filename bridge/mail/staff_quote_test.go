@@ -14,7 +14,7 @@ func TestStaffReplyAroundQuote(t *testing.T) {
 		intro  = "On 5 Oct 2026, at 09:10, Main Library wrote:\n"
 		first  = "> May I keep the atlas for another week?\n"
 		second = "> And what does a copy cost?\n"
-		whole  = intro + "> " + mail.StaffHead + "\n>\n" + first + second
+		whole  = intro + "> " + mail.StaffMailHeader + "\n>\n" + first + second
 		policy = "Our rule is this.\n> Maps stay in the building.\nSorry."
 		mixed  = "(mixed)"
 	)
@@ -49,7 +49,7 @@ func TestStaffReplyAroundQuote(t *testing.T) {
 func TestStaffReplyKeepsPastedQuestionInHTML(t *testing.T) {
 	const question = "And what does a copy cost?"
 	raw := "Content-Type: text/html\n\n<div>You asked<br>&gt; " + question + "<br>Ten cents.</div>" +
-		`<blockquote type="cite">` + mail.StaffHead + "<br>" + question + "</blockquote>"
+		`<blockquote type="cite">` + mail.StaffMailHeader + "<br>" + question + "</blockquote>"
 	m := mail.Parse(t.Context(), strings.NewReader(raw))
 
 	_, got := m.StaffContent(mail.Thread{Texts: []string{question}}, 1, mail.OwnIdentity{})

@@ -12,13 +12,13 @@ import (
 
 // Fixed text in staff notifications. StaffReply recognises and removes it.
 const (
-	StaffHead = "Reply above this line, and your answer goes to the patron."
-	StaffTo   = "Recipients of your answer:"
-	StaffFoot = "Your signature is added. For a note that only staff see, begin with “note:”."
+	StaffMailHeader          = "Reply above this line, and your answer goes to the patron."
+	StaffMailRecipientsLabel = "Recipients of your answer:"
+	StaffMailFooter          = "Your signature is added. For a note that only staff see, begin with “note:”."
 
-	// These replace StaffHead and StaffFoot if a reply would not be sent to the patron.
-	StaffNoReplyHead = "To answer, open the ticket. Please don’t answer by replying to this email."
-	StaffNoReplyFoot = "To add a note that only staff see, reply and begin with “note:”."
+	// These replace StaffMailHeader and StaffMailFooter if a reply would not be sent to the patron.
+	StaffNoReplyHeader = "To answer, open the ticket. Please don’t answer by replying to this email."
+	StaffNoReplyFooter = "To add a note that only staff see, reply and begin with “note:”."
 )
 
 // The last sentences of the notices that no reply can answer; see RepliesToNoReplyNotice.
@@ -28,8 +28,8 @@ const (
 )
 
 var (
-	staffHeads     = []string{StaffHead, StaffNoReplyHead}
-	staffSentences = []string{StaffHead, StaffTo, StaffFoot, StaffNoReplyHead, StaffNoReplyFoot}
+	staffHeads     = []string{StaffMailHeader, StaffNoReplyHeader}
+	staffSentences = []string{StaffMailHeader, StaffMailRecipientsLabel, StaffMailFooter, StaffNoReplyHeader, StaffNoReplyFooter}
 )
 
 // internalNote is how the staff pages label a note.

@@ -21,9 +21,9 @@ func (m *Message) Recipients() []Address {
 	return append(append(all, m.To...), m.Cc...)
 }
 
-// Candidates lists the tickets that m may belong to, most reliable first. cluster/desk resolves
+// TicketCandidates lists the tickets that m may belong to, most reliable first. cluster/desk resolves
 // them, follows merges and picks one.
-func Candidates(m *Message, v Verdict, own OwnIdentity) []desk.MailCandidate {
+func TicketCandidates(m *Message, v Verdict, own OwnIdentity) []desk.MailCandidate {
 	var all []desk.MailCandidate
 	add := func(c desk.MailCandidate) {
 		if !slices.Contains(all, c) {

@@ -108,7 +108,7 @@ func TestCandidates(t *testing.T) {
 		{Kind: desk.BySubject, Ticket: 60},
 	}
 
-	if diff := cmp.Diff(want, Candidates(m, Classify(m, own), own)); diff != "" {
+	if diff := cmp.Diff(want, TicketCandidates(m, Classify(m, own), own)); diff != "" {
 		t.Errorf("thread candidates mismatch (-want +got):\n%s", diff)
 	}
 }
@@ -118,7 +118,7 @@ func TestCandidatesOfABounce(t *testing.T) {
 	in := strings.Replace(dsn("Final-Recipient: rfc822; ann@reader.example\nAction: failed\nStatus: 5.1.1\n"), "<x@library.example>", own.Keys.MessageID(57, 7, "library.example"), 1)
 	in = "Delivered-To: " + own.Keys.BounceAddress(9, "library.example") + "\n" + in
 	m := parse(t, in)
-	got := Candidates(m, Classify(m, own), own)
+	got := TicketCandidates(m, Classify(m, own), own)
 	if diff := cmp.Diff([]desk.MailCandidate{{Kind: desk.ByReport, Mail: 9}, {Kind: desk.ByReport, Ticket: 57, Entry: 7}}, got); diff != "" {
 		t.Errorf("thread candidates mismatch (-want +got):\n%s", diff)
 	}
@@ -132,7 +132,7 @@ func TestCandidatesAreBounded(t *testing.T) {
 	}
 
 	m := parse(t, in+"\nx\n")
-	if got := Candidates(m, Classify(m, own), own); len(got) > maxCandidates {
+	if got := TicketCandidates(m, Classify(m, own), own); len(got) > maxCandidates {
 		t.Errorf("%d candidates", len(got))
 	}
 }

@@ -4,13 +4,13 @@ package mail
 
 import "strings"
 
-// Topic returns the subject without reply prefixes and ticket tags.
-func Topic(subject string) string {
+// BaseSubject returns the subject without reply prefixes and ticket tags.
+func BaseSubject(subject string) string {
 	return strings.TrimSpace(replyWord().ReplaceAllString(anyTag().ReplaceAllString(subject, ""), ""))
 }
 
-// SameTopic reports whether two subjects match, allowing for added prefixes and truncation.
-func SameTopic(subject, earlier string) bool {
+// SameSubject reports whether two subjects match, allowing for added prefixes and truncation.
+func SameSubject(subject, earlier string) bool {
 	a := topicLetters(subject)
 	b := topicLetters(earlier)
 	return a == b || a == "" || (len(a) > 40 && strings.HasPrefix(b, a)) || (len(b) > 40 && strings.HasPrefix(a, b))
@@ -20,5 +20,5 @@ func SameTopic(subject, earlier string) bool {
 var subjectPrefixes = pattern(`^(\s*(\[[^\]]{0,40}\]|\*+[^*]{1,20}\*+|\p{L}{1,4}\s*[:：]|(?i:external|accepted|declined|tentative):))+`)
 
 func topicLetters(subject string) string {
-	return lettersOf(subjectPrefixes().ReplaceAllString(Topic(subject), ""))
+	return lettersOf(subjectPrefixes().ReplaceAllString(BaseSubject(subject), ""))
 }

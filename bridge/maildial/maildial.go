@@ -27,9 +27,9 @@ const (
 	NoTLS    = "none"
 )
 
-// Mode returns the effective TLS mode for an address. Ports 465 and 993 always use implicit TLS,
+// TLSMode returns the effective TLS mode for an address. Ports 465 and 993 always use implicit TLS,
 // unless mode is NoTLS and the host is loopback.
-func Mode(mode, address string) string {
+func TLSMode(mode, address string) string {
 	host, port, err := net.SplitHostPort(address)
 	if err == nil && (port == "465" || port == "993") && !(mode == NoTLS && egress.IsLoopback(host)) {
 		return TLS
@@ -37,13 +37,13 @@ func Mode(mode, address string) string {
 	return mode
 }
 
-// ConnectTime is the dial timeout.
-const ConnectTime = 20 * time.Second
+// DialTimeout is the dial timeout.
+const DialTimeout = 20 * time.Second
 
 // Server holds the settings for connecting to a mail server.
 type Server struct {
 	Address string      // host:port
-	TLS     string      // as returned by Mode; "" = StartTLS
+	TLS     string      // as returned by TLSMode; "" = StartTLS
 	Auth    Auth        // nil = no authentication
 	Trust   *tls.Config // for tests: which certificates are trusted
 	// Dial overrides the default dialer if not nil.
@@ -54,14 +54,14 @@ type Server struct {
 // Settler.
 type Auth func(ctx context.Context, offers func(mechanism string) bool) (sasl.Client, error)
 
-// Settler is implemented by SASL clients that need to know whether their credentials were accepted.
-type Settler interface{ Settle(accepted bool) }
+// AuthResultReceiver is implemented by SASL clients that need to know whether their credentials were accepted.
+type AuthResultReceiver interface{ ReportAuthResult(accepted bool) }
 
 // Connect opens a connection. It isn't encrypted yet.
 func (s Server) Connect(ctx context.Context) (net.Conn, error) {
 	dial := s.Dial
 	if dial == nil {
-		dial = (&net.Dialer{Timeout: ConnectTime}).DialContext
+		dial = (&net.Dialer{Timeout: DialTimeout}).DialContext
 	}
 	return dial(ctx, "tcp", s.Address)
 }
@@ -122,8 +122,8 @@ func (s Server) SignIn(
 	}
 
 	err = authenticate(client)
-	if settler, ok := client.(Settler); ok && (err == nil || refused(err)) {
-		settler.Settle(err == nil)
+	if settler, ok := client.(AuthResultReceiver); ok && (err == nil || refused(err)) {
+		settler.ReportAuthResult(err == nil)
 	}
 	return err
 }

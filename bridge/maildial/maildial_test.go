@@ -14,7 +14,7 @@ func TestMode(t *testing.T) {
 		"none to another machine is no reason there": {"none", "mail.example:993", "tls"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			if got := Mode(tc.mode, tc.addr); got != tc.want {
+			if got := TLSMode(tc.mode, tc.addr); got != tc.want {
 				t.Errorf("got %s, want %s", got, tc.want)
 			}
 		})

@@ -23,7 +23,7 @@ func TestBlockedDeviceCodeIsExplained(t *testing.T) {
 	entra := mailtest.StartMicrosoft(t)
 	client := microsoft(entra)
 	signIn := func() (Tokens, error) {
-		device, err := client.Device(t.Context())
+		device, err := client.StartDeviceFlow(t.Context())
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -36,7 +36,7 @@ func TestBlockedDeviceCodeIsExplained(t *testing.T) {
 	entra.SetPolicy(mailtest.BlockDeviceCode)
 	_, err = signIn()
 	assertAdvice(t, err, "sign-in log")
-	_, err = client.Renewed(t.Context(), earlier)
+	_, err = client.RefreshTokens(t.Context(), earlier)
 	assertAdvice(t, err, "tokens that came from a device code")
 
 	entra.SetPolicy(mailtest.SecurityDefaults)
@@ -68,7 +68,7 @@ func TestBrowserSignInWorksWhereDeviceCodesAreBlocked(t *testing.T) {
 		code := entra.SignIn(page, "ana@desk.test").Query().Get("code")
 		tokens, err := client.Exchange(t.Context(), desk.PastedRedirect, code, verifier)
 		assertOwner(t, entra, "ana@desk.test", tokens, err)
-		tokens, err = client.Renewed(t.Context(), tokens)
+		tokens, err = client.RefreshTokens(t.Context(), tokens)
 		assertOwner(t, entra, "ana@desk.test", tokens, err)
 	}
 }

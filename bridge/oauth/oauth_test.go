@@ -48,7 +48,7 @@ func TestGrantTypes(t *testing.T) {
 	byPage, err := c.Exchange(t.Context(), redirect, p.SignIn(page, "desk@desk.test").Query().Get("code"), verifier)
 	good(t, p, byPage, err)
 
-	d, err := c.Device(t.Context())
+	d, err := c.StartDeviceFlow(t.Context())
 	if err != nil || d.UserCode != "ABCD-EFGH" || d.Every < 5*time.Second {
 		t.Fatalf("Device = %+v, %v; want code ABCD-EFGH and an interval of at least 5s", d, err)
 	}
@@ -59,7 +59,7 @@ func TestGrantTypes(t *testing.T) {
 	byCode, err := c.DeviceTokens(t.Context(), d.Code)
 	good(t, p, byCode, err)
 
-	renewed, err := c.Renewed(t.Context(), byCode)
+	renewed, err := c.RefreshTokens(t.Context(), byCode)
 	good(t, p, renewed, err)
 	if renewed.Refresh == byCode.Refresh {
 		t.Error("the provider's new refresh token is lost")
@@ -67,16 +67,16 @@ func TestGrantTypes(t *testing.T) {
 	if left := renewed.Renew().Sub(renewed.Issued); left < 47*time.Minute || left > 49*time.Minute {
 		t.Errorf("a token of an hour is renewed after %s", left)
 	}
-	if _, err := c.Renewed(t.Context(), byCode); !final(err) || !strings.Contains(err.Error(), "invalid_grant (AADSTS1: invalid_grant)") {
+	if _, err := c.RefreshTokens(t.Context(), byCode); !final(err) || !strings.Contains(err.Error(), "invalid_grant (AADSTS1: invalid_grant)") {
 		t.Errorf("a token that was used: %v", err)
 	}
 
 	c.App = true
 	c.Secret = "client secret"
-	byApp, err := c.Renewed(t.Context(), Tokens{})
+	byApp, err := c.RefreshTokens(t.Context(), Tokens{})
 	good(t, p, byApp, err)
 	p.Down(true)
-	if _, err := c.Renewed(t.Context(), Tokens{}); err == nil || final(err) {
+	if _, err := c.RefreshTokens(t.Context(), Tokens{}); err == nil || final(err) {
 		t.Errorf("a provider that is away: %v; it comes back", err)
 	}
 }
@@ -153,8 +153,8 @@ func TestBearer(t *testing.T) {
 		t.Error("a name may hold another token")
 	}
 
-	b.Settle(true)
-	b.Settle(false)
+	b.ReportAuthResult(true)
+	b.ReportAuthResult(false)
 	if refused != 1 {
 		t.Errorf("refused %d times", refused)
 	}

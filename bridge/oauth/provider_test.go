@@ -46,7 +46,7 @@ func assertOwner(t *testing.T, s interface{ Owner(string) (string, bool) }, want
 func TestMicrosoftCodeIsRenewedWithoutSecret(t *testing.T) {
 	m := mailtest.StartMicrosoft(t)
 	c := microsoft(m)
-	d, err := c.Device(t.Context())
+	d, err := c.StartDeviceFlow(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -61,7 +61,7 @@ func TestMicrosoftCodeIsRenewedWithoutSecret(t *testing.T) {
 	got, err := c.DeviceTokens(t.Context(), d.Code)
 	assertOwner(t, m, "ana@desk.test", got, err)
 	for range 2 {
-		got, err = c.Renewed(t.Context(), got)
+		got, err = c.RefreshTokens(t.Context(), got)
 		assertOwner(t, m, "ana@desk.test", got, err)
 	}
 	if n := m.Secrets(); n != 0 {
@@ -71,7 +71,7 @@ func TestMicrosoftCodeIsRenewedWithoutSecret(t *testing.T) {
 	// Tokens that an earlier program has stored don't say that they are a public client's. One
 	// refusal tells.
 	got.Public = false
-	got, err = c.Renewed(t.Context(), got)
+	got, err = c.RefreshTokens(t.Context(), got)
 	assertOwner(t, m, "ana@desk.test", got, err)
 	if !got.Public || m.Secrets() != 1 {
 		t.Errorf("public is %t after %d requests with the secret", got.Public, m.Secrets())
@@ -84,19 +84,19 @@ func TestMicrosoftPageNeedsSecret(t *testing.T) {
 	got, err := signInOnPage(t, c, m, "ana@desk.test")
 	assertOwner(t, m, "ana@desk.test", got, err)
 	before := got
-	got, err = c.Renewed(t.Context(), got)
+	got, err = c.RefreshTokens(t.Context(), got)
 	assertOwner(t, m, "ana@desk.test", got, err)
 	if got.Public || got.Refresh == before.Refresh {
 		t.Errorf("renewed are %+v", got)
 	}
 
 	c.Secret = ""
-	if _, err := c.Renewed(t.Context(), got); !final(err) || !strings.Contains(err.Error(), "AADSTS7000218") || !strings.Contains(err.Error(), "Allow public client flows") {
+	if _, err := c.RefreshTokens(t.Context(), got); !final(err) || !strings.Contains(err.Error(), "AADSTS7000218") || !strings.Contains(err.Error(), "Allow public client flows") {
 		t.Errorf("without the secret: %v", err)
 	}
 
 	c.Secret = "another"
-	if _, err := c.Renewed(t.Context(), got); !final(err) || !strings.Contains(err.Error(), "AADSTS7000215") || strings.Contains(err.Error(), "Trace ID") {
+	if _, err := c.RefreshTokens(t.Context(), got); !final(err) || !strings.Contains(err.Error(), "AADSTS7000215") || strings.Contains(err.Error(), "Trace ID") {
 		t.Errorf("with another secret: %v", err)
 	}
 }
@@ -108,7 +108,7 @@ func TestMicrosoftIsBusy(t *testing.T) {
 	c := microsoft(m)
 	got, err := signInOnPage(t, c, m, "ana@desk.test")
 	for err == nil && m.Asked("refresh_token") < 20 {
-		_, err = c.Renewed(t.Context(), got)
+		_, err = c.RefreshTokens(t.Context(), got)
 	}
 
 	var why *Error
@@ -118,12 +118,12 @@ func TestMicrosoftIsBusy(t *testing.T) {
 
 	m.Throttle(1)
 	c.App = true
-	_, err = c.Renewed(t.Context(), Tokens{})
+	_, err = c.RefreshTokens(t.Context(), Tokens{})
 	if !errors.As(err, &why) || why.Final || why.After != time.Minute {
 		t.Errorf("too many requests: %+v", err)
 	}
 
-	got, err = c.Renewed(t.Context(), Tokens{})
+	got, err = c.RefreshTokens(t.Context(), Tokens{})
 	assertOwner(t, m, "", got, err)
 }
 
@@ -150,7 +150,7 @@ func TestGoogleKeepsRefreshToken(t *testing.T) {
 	assertOwner(t, g, "help@desk.test", got, err)
 	refresh := got.Refresh
 	for range 2 {
-		got, err = c.Renewed(t.Context(), got)
+		got, err = c.RefreshTokens(t.Context(), got)
 		assertOwner(t, g, "help@desk.test", got, err)
 	}
 
@@ -169,19 +169,19 @@ func TestGoogleServiceAccount(t *testing.T) {
 		TokenURL: g.URL("token"),
 	}
 
-	if _, err := c.Renewed(t.Context(), Tokens{}); !final(err) || !strings.Contains(err.Error(), "domain-wide delegation") {
+	if _, err := c.RefreshTokens(t.Context(), Tokens{}); !final(err) || !strings.Contains(err.Error(), "domain-wide delegation") {
 		t.Errorf("before an administrator has allowed it: %v", err)
 	}
 
 	g.Delegate(googleScope)
-	got, err := c.Renewed(t.Context(), Tokens{})
+	got, err := c.RefreshTokens(t.Context(), Tokens{})
 	assertOwner(t, g, "help@desk.test", got, err)
 	if _, err := g.Authenticate(mailtest.SignIn{User: "help@desk.test", Token: got.Access}); err != nil {
 		t.Errorf("Gmail refuses the token: %v", err)
 	}
 
 	c.Mailbox = "help@elsewhere.test"
-	if _, err := c.Renewed(t.Context(), Tokens{}); !final(err) || !strings.Contains(err.Error(), "Invalid email or User ID") {
+	if _, err := c.RefreshTokens(t.Context(), Tokens{}); !final(err) || !strings.Contains(err.Error(), "Invalid email or User ID") {
 		t.Errorf("somebody else's mailbox: %v", err)
 	}
 

@@ -16,7 +16,7 @@ const xoauth2 = "XOAUTH2"
 // Bearer is a SASL client for XOAUTH2 and OAUTHBEARER (RFC 7628).
 type Bearer struct {
 	User, Token string
-	Judged      func(accepted bool) // see Settle; may be nil
+	Judged      func(accepted bool) // see ReportAuthResult; may be nil
 
 	standard bool // OAUTHBEARER
 }
@@ -62,15 +62,15 @@ func (b Bearer) Next(challenge []byte) ([]byte, error) {
 	return nil, &Error{Why: why, Final: true}
 }
 
-// Settle implements maildial.Settler by calling Judged.
-func (b Bearer) Settle(accepted bool) {
+// ReportAuthResult implements maildial.AuthResultReceiver by calling Judged.
+func (b Bearer) ReportAuthResult(accepted bool) {
 	if b.Judged != nil {
 		b.Judged(accepted)
 	}
 }
 
-// Password returns a SASL client for PLAIN or LOGIN, whichever the server offers.
-func Password(user, password string, offers func(string) bool) (sasl.Client, error) {
+// NewPasswordClient returns a SASL client for PLAIN or LOGIN, whichever the server offers.
+func NewPasswordClient(user, password string, offers func(string) bool) (sasl.Client, error) {
 	switch {
 	case password == "":
 		return nil, &Error{Why: "the account has no password yet", Final: true}

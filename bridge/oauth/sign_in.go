@@ -38,8 +38,8 @@ func (c Client) Exchange(ctx context.Context, redirect, code, verifier string) (
 	})
 }
 
-// Device is a device authorization response (RFC 8628 §3.2).
-type Device struct {
+// DeviceAuthorization is a device authorization response (RFC 8628 §3.2).
+type DeviceAuthorization struct {
 	URL, UserCode string
 	Code          string // for DeviceTokens; a secret
 	Every         time.Duration
@@ -49,13 +49,13 @@ type Device struct {
 // ErrNoDevice means that the provider has no device flow for email access.
 var ErrNoDevice = &Error{Why: "this provider doesn't support device codes for email; sign in on its page instead", Final: true}
 
-// Device starts a device authorization flow.
-func (c Client) Device(ctx context.Context) (Device, error) {
+// StartDeviceFlow starts a device authorization flow.
+func (c Client) StartDeviceFlow(ctx context.Context) (DeviceAuthorization, error) {
 	if err := c.Check(); err != nil {
-		return Device{}, err
+		return DeviceAuthorization{}, err
 	}
 	if !c.HasDevice() {
-		return Device{}, ErrNoDevice
+		return DeviceAuthorization{}, ErrNoDevice
 	}
 
 	ctx, cancel := c.withHTTPClient(ctx)
@@ -63,10 +63,10 @@ func (c Client) Device(ctx context.Context) (Device, error) {
 
 	d, err := c.config("").DeviceAuth(ctx)
 	if err != nil {
-		return Device{}, classifyError(err)
+		return DeviceAuthorization{}, classifyError(err)
 	}
 
-	return Device{
+	return DeviceAuthorization{
 		URL:      d.VerificationURI,
 		UserCode: d.UserCode,
 		Code:     d.DeviceCode,
@@ -91,8 +91,8 @@ func (c Client) DeviceTokens(ctx context.Context, code string) (Tokens, error) {
 	return t, err
 }
 
-// Renewed requests a new access token. The provider may also rotate the refresh token.
-func (c Client) Renewed(ctx context.Context, t Tokens) (Tokens, error) {
+// RefreshTokens requests a new access token. The provider may also rotate the refresh token.
+func (c Client) RefreshTokens(ctx context.Context, t Tokens) (Tokens, error) {
 	switch {
 	case c.App && c.Provider == desk.ProviderGoogle:
 		return c.request(ctx, serviceAccountToken)

@@ -191,7 +191,7 @@ func (a Account) checkReadable(ctx context.Context, f *desk.MailTestResult) {
 	box, err := inbox.Open(ctx, a.IMAP)
 	if err == nil {
 		defer box.Close()
-		_, err = box.Look([]string{a.newMessageID()}) // Exchange accepts the login even without access
+		_, err = box.FindMessages([]string{a.newMessageID()}) // Exchange accepts the login even without access
 	}
 
 	f.Readable = testOutcome(err == nil)
@@ -221,14 +221,14 @@ func (a Account) checkMailbox(ctx context.Context, all []*probe, advice *[]strin
 	}
 
 	if all[0].mail != nil {
-		if err := box.File(all[0].id); err != nil {
+		if err := box.MoveToDone(all[0].id); err != nil {
 			*advice = append(*advice, "The desk can't move mail to the folder Refdesk/Done, so mail that it has read stays where it arrives: "+maildial.OneLine(err.Error())+".")
 		}
 	}
 
 	// This can race with the mailbox reader. Leftover probes are small and marked as tests.
 	_ = box.Remove(ids)
-	if folder, n, err := box.Junk(); err == nil && n > 0 {
+	if folder, n, err := box.JunkFolder(); err == nil && n > 0 {
 		*advice = append(*advice, fmt.Sprintf("Emails in the folder %.100s, which the desk doesn't read: %d. If patrons' questions are among them, move "+
 			"those to the inbox, and they become tickets.", maildial.OneLine(folder), n))
 	}
@@ -239,7 +239,7 @@ func (a Account) checkMailbox(ctx context.Context, all []*probe, advice *[]strin
 func await(ctx context.Context, box *inbox.TestSession, all []*probe, ids []string) error {
 	end := time.Now().Add(deliveryTimeout)
 	for {
-		found, err := box.Look(ids)
+		found, err := box.FindMessages(ids)
 		if err != nil {
 			return err
 		}

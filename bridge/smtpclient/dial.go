@@ -138,5 +138,5 @@ func signIn(ctx context.Context, c *smtp.Client, cfg Config) error {
 }
 
 func accountError(why string, lasting bool, err error) *Error {
-	return &Error{Kind: Account, Why: maildial.OneLine(why), Lasting: lasting, Err: err}
+	return &Error{Kind: AccountFailure, Why: maildial.OneLine(why), Lasting: lasting, Err: err}
 }

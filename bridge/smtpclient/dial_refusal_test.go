@@ -15,7 +15,7 @@ func TestRefusalBeforeStartTLSIsNoHandshakeFailure(t *testing.T) {
 
 	_, _, err := dial(t.Context(), cfg)
 	const want = "the mail server refused the connection: 554 5.7.1: Client host rejected"
-	if got, ok := errors.AsType[*Error](err); !ok || got.Why != want || got.Kind != Account || got.Lasting {
+	if got, ok := errors.AsType[*Error](err); !ok || got.Why != want || got.Kind != AccountFailure || got.Lasting {
 		t.Errorf("got %#v, want a temporary account error that says %q", err, want)
 	}
 }

@@ -16,7 +16,7 @@ func TestExchangeBlocksPauseTheAccount(t *testing.T) {
 		got := classifyError(reply)
 		start := reply.Message[:min(len(reply.Message), 120)]
 		wantLasting := name != "daily limit"
-		if got.Kind != Account || !got.Limit || got.Lasting != wantLasting || !strings.Contains(got.Why, start) {
+		if got.Kind != AccountFailure || !got.Limit || got.Lasting != wantLasting || !strings.Contains(got.Why, start) {
 			t.Errorf("%s: got %#v, want an account limit with Lasting = %t that quotes the reply", name, got, wantLasting)
 		}
 	}

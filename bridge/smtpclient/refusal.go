@@ -122,38 +122,38 @@ func classifyError(err error) *Error {
 	var reply *smtp.SMTPError
 	if !errors.As(err, &reply) {
 		return &Error{
-			Kind:   Account,
+			Kind:   AccountFailure,
 			Why:    maildial.OneLine("the connection to the mail server was lost: " + err.Error()),
 			Err:    err,
 			broken: true,
 		}
 	}
 
-	e := &Error{Kind: Later, Why: replyText(reply), Err: err}
+	e := &Error{Kind: TemporaryFailure, Why: replyText(reply), Err: err}
 	if _, explanation := exchangeBlock(reply); explanation != "" {
 		e.Why = maildial.OneLine(explanation + " (" + desk.CutBytes(e.Why, maxQuotedReply) + ")")
 	}
 
 	switch causeOfError(err) {
 	case causeConnection:
-		e.Kind = Account
+		e.Kind = AccountFailure
 		e.broken = true
 	case causeAccount:
-		e.Kind = Account
+		e.Kind = AccountFailure
 	case causeQuota:
-		e.Kind = Account
+		e.Kind = AccountFailure
 		e.Limit = true
 	case causeSuspension:
-		e.Kind = Account
+		e.Kind = AccountFailure
 		e.Limit = true
 		e.Lasting = true
 	case causeConfig, causeSender:
-		e.Kind = Account
+		e.Kind = AccountFailure
 		e.Lasting = true
 	case causeMessage:
 		e.Unexplained = !blamesFormat(reply)
 		if reply.Code/100 == 5 {
-			e.Kind = Never
+			e.Kind = PermanentFailure
 		}
 	}
 	return e
@@ -163,10 +163,10 @@ func classifyError(err error) *Error {
 func refusedByAll(out Result) *Error {
 	unexplained := len(out.Unexplained) > 0
 	if len(out.Later) > 0 {
-		return &Error{Kind: Later, Why: out.Later[0].Why, Unexplained: unexplained}
+		return &Error{Kind: TemporaryFailure, Why: out.Later[0].Why, Unexplained: unexplained}
 	}
 	soft := slices.ContainsFunc(out.Refused, func(r Refusal) bool { return !r.Hard })
-	return &Error{Kind: Never, Why: out.Refused[0].Why, Hard: !soft, Unexplained: unexplained}
+	return &Error{Kind: PermanentFailure, Why: out.Refused[0].Why, Hard: !soft, Unexplained: unexplained}
 }
 
 // replyText formats an SMTP reply, including its basic and enhanced status codes, as one line.

@@ -57,7 +57,7 @@ func TestLongRepliesActLikeShortOnes(t *testing.T) {
 			}
 
 			err := send("554 5.2.252 SendAsDenied; ")
-			if e, ok := errors.AsType[*Error](err); !ok || e.Kind != Account || !e.Lasting || !strings.Contains(e.Why, "SendAsDenied") {
+			if e, ok := errors.AsType[*Error](err); !ok || e.Kind != AccountFailure || !e.Lasting || !strings.Contains(e.Why, "SendAsDenied") {
 				t.Errorf("%s, 554 with %d bytes: got %v, want the account's refusal", mode, size, err)
 			}
 		}
@@ -72,7 +72,7 @@ func TestStartTLSDiscardsBufferedPlaintext(t *testing.T) {
 
 func TestRefusedStartTLSSendsNothing(t *testing.T) {
 	err := sendInMode(t, maildial.StartTLS, map[string]string{"STARTTLS": "454 4.7.0 TLS not available\r\n"})
-	if e, ok := errors.AsType[*Error](err); !ok || e.Kind != Account || e.Lasting || !strings.Contains(e.Why, "TLS not available") {
+	if e, ok := errors.AsType[*Error](err); !ok || e.Kind != AccountFailure || e.Lasting || !strings.Contains(e.Why, "TLS not available") {
 		t.Errorf("got %v, want a temporary fault of the account", err)
 	}
 }

@@ -38,7 +38,7 @@ func TestSenderThatTheServerDoesNotAllow(t *testing.T) {
 			_, err := one.Send(t.Context(), bounces, Hooks{})
 			if tc.later {
 				var e *Error
-				if !errors.As(err, &e) || e.Kind != Account || e.Lasting {
+				if !errors.As(err, &e) || e.Kind != AccountFailure || e.Lasting {
 					t.Fatalf("got %v, want a short rest of the account", err)
 				}
 				_, err = one.Send(t.Context(), bounces, Hooks{})
@@ -68,7 +68,7 @@ func TestUnknownRecipientIsNoSender(t *testing.T) {
 
 	_, err := w.Send(t.Context(), bounces, Hooks{})
 	var e *Error
-	if !errors.As(err, &e) || e.Kind != Never || !e.Hard {
+	if !errors.As(err, &e) || e.Kind != PermanentFailure || !e.Hard {
 		t.Fatalf("got %v, want an address that is no good", err)
 	}
 

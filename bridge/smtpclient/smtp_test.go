@@ -214,48 +214,48 @@ func TestSend(t *testing.T) {
 		"taken: the queue id is kept":                   {nil, testMail, Result{QueueID: "4B3F0C"}, nil, 1},
 		"one recipient unknown: the others get it":      {map[string]string{"RCPT TO:<bob": "550 5.1.1 no such user\r\n"}, two, Result{QueueID: "4B3F0C", Refused: []Refusal{{"bob@patron.test", "550 5.1.1: no such user", true}}}, nil, 1},
 		"one recipient busy: to be tried again":         {map[string]string{"RCPT TO:<bob": "450 4.2.1 greylisted\r\n"}, two, Result{QueueID: "4B3F0C", Later: []Refusal{{"bob@patron.test", "450 4.2.1: greylisted", false}}}, nil, 1},
-		"all recipients unknown: never, a bad address":  {map[string]string{"RCPT": "550 5.1.1 no such user\r\n"}, two, Result{}, &Error{Kind: Never, Why: "550 5.1.1: no such user", Hard: true}, 0},
-		"mailbox full for good: never, a good address":  {map[string]string{"RCPT": "552 5.2.2 mailbox full\r\n"}, testMail, Result{}, &Error{Kind: Never, Why: "552 5.2.2: mailbox full"}, 0},
-		"all recipients busy: later":                    {map[string]string{"RCPT": "450 4.2.0 greylisted\r\n"}, testMail, Result{}, &Error{Kind: Later, Why: "450 4.2.0: greylisted"}, 0},
-		"refused for its content: never":                {map[string]string{"DOT": "554 5.7.1 spam\r\n"}, testMail, Result{}, &Error{Kind: Never, Why: "554 5.7.1: spam"}, 1},
-		"deferred at the dot: later":                    {map[string]string{"DOT": "451 4.3.0 try again\r\n"}, testMail, Result{}, &Error{Kind: Later, Why: "451 4.3.0: try again"}, 1},
+		"all recipients unknown: never, a bad address":  {map[string]string{"RCPT": "550 5.1.1 no such user\r\n"}, two, Result{}, &Error{Kind: PermanentFailure, Why: "550 5.1.1: no such user", Hard: true}, 0},
+		"mailbox full for good: never, a good address":  {map[string]string{"RCPT": "552 5.2.2 mailbox full\r\n"}, testMail, Result{}, &Error{Kind: PermanentFailure, Why: "552 5.2.2: mailbox full"}, 0},
+		"all recipients busy: later":                    {map[string]string{"RCPT": "450 4.2.0 greylisted\r\n"}, testMail, Result{}, &Error{Kind: TemporaryFailure, Why: "450 4.2.0: greylisted"}, 0},
+		"refused for its content: never":                {map[string]string{"DOT": "554 5.7.1 spam\r\n"}, testMail, Result{}, &Error{Kind: PermanentFailure, Why: "554 5.7.1: spam"}, 1},
+		"deferred at the dot: later":                    {map[string]string{"DOT": "451 4.3.0 try again\r\n"}, testMail, Result{}, &Error{Kind: TemporaryFailure, Why: "451 4.3.0: try again"}, 1},
 		"the connection ends at the dot: unsure":        {map[string]string{"DOT": ""}, testMail, Result{}, &Error{Kind: OutcomeUnknown, Why: "the connection closed before the server confirmed the message: EOF"}, 1},
-		"the connection ends before: the account rests": {map[string]string{"DATA": ""}, testMail, Result{}, &Error{Kind: Account, Why: "the connection to the mail server was lost: EOF"}, 0},
-		"shutting down: the account rests":              {map[string]string{"RCPT": "421 4.3.2 shutting down\r\n"}, testMail, Result{}, &Error{Kind: Account, Why: "421 4.3.2: shutting down"}, 0},
+		"the connection ends before: the account rests": {map[string]string{"DATA": ""}, testMail, Result{}, &Error{Kind: AccountFailure, Why: "the connection to the mail server was lost: EOF"}, 0},
+		"shutting down: the account rests":              {map[string]string{"RCPT": "421 4.3.2 shutting down\r\n"}, testMail, Result{}, &Error{Kind: AccountFailure, Why: "421 4.3.2: shutting down"}, 0},
 		"sign-in wanted: the account rests, lastingly": {map[string]string{"MAIL": "530 5.7.0 authenticate\r\n"}, testMail, Result{}, &Error{
-			Kind:    Account,
+			Kind:    AccountFailure,
 			Why:     "530 5.7.0: authenticate",
 			Lasting: true,
 		}, 0},
 		"a day's mails are used up: the account rests": {map[string]string{"RCPT": "550 5.4.5 Daily user sending limit exceeded\r\n"}, testMail, Result{}, &Error{
-			Kind:  Account,
+			Kind:  AccountFailure,
 			Why:   "550 5.4.5: Daily user sending limit exceeded",
 			Limit: true,
 		}, 0},
 		"a stopped account: it rests, lastingly": {map[string]string{"DOT": "550 5.1.8 Access denied, bad outbound sender\r\n"}, testMail, Result{}, &Error{
-			Kind:    Account,
+			Kind:    AccountFailure,
 			Why:     "550 5.1.8: Access denied, bad outbound sender",
 			Lasting: true,
 		}, 1},
-		"a sender that isn't taken: the account rests": {map[string]string{"MAIL": "550 no\r\n"}, testMail, Result{}, &Error{Kind: Account, Why: "550: no", Lasting: true}, 0},
+		"a sender that isn't taken: the account rests": {map[string]string{"MAIL": "550 no\r\n"}, testMail, Result{}, &Error{Kind: AccountFailure, Why: "550: no", Lasting: true}, 0},
 		"another's sender: the account rests": {map[string]string{"RCPT": "553 5.7.1 <help@desk.test>: Sender address rejected: not owned by user desk\r\n"}, testMail, Result{}, &Error{
-			Kind:    Account,
+			Kind:    AccountFailure,
 			Why:     "553 5.7.1: <help@desk.test>: Sender address rejected: not owned by user desk",
 			Lasting: true,
 		}, 0},
-		"a bad sequence: the connection's fault": {map[string]string{"MAIL": "503 5.5.1 greet me first\r\n"}, testMail, Result{}, &Error{Kind: Account, Why: "503 5.5.1: greet me first"}, 0},
-		"too large: never":                       {map[string]string{"MAIL": "552 5.3.4 too large\r\n"}, testMail, Result{}, &Error{Kind: Never, Why: "552 5.3.4: too large"}, 0},
-		"no greeting: the account rests":         {map[string]string{"GREETING": "554 go away\r\n"}, testMail, Result{}, &Error{Kind: Account, Why: "the mail server refused the connection: 554: go away"}, 0},
+		"a bad sequence: the connection's fault": {map[string]string{"MAIL": "503 5.5.1 greet me first\r\n"}, testMail, Result{}, &Error{Kind: AccountFailure, Why: "503 5.5.1: greet me first"}, 0},
+		"too large: never":                       {map[string]string{"MAIL": "552 5.3.4 too large\r\n"}, testMail, Result{}, &Error{Kind: PermanentFailure, Why: "552 5.3.4: too large"}, 0},
+		"no greeting: the account rests":         {map[string]string{"GREETING": "554 go away\r\n"}, testMail, Result{}, &Error{Kind: AccountFailure, Why: "the mail server refused the connection: 554: go away"}, 0},
 		"letters that the server doesn't take: never": {nil, Mail{
 			From: testMail.From,
 			To:   []string{"jürgen@patron.test"},
 			Body: testMail.Body,
-		}, Result{}, &Error{Kind: Never, Why: "550 5.6.7: an address contains non-ASCII characters, which the mail server doesn't support (SMTPUTF8)"}, 0},
+		}, Result{}, &Error{Kind: PermanentFailure, Why: "550 5.6.7: an address contains non-ASCII characters, which the mail server doesn't support (SMTPUTF8)"}, 0},
 		"an address that isn't one is never sent": {nil, Mail{
 			From: testMail.From,
 			To:   []string{"a b@patron.test"},
 			Body: testMail.Body,
-		}, Result{}, &Error{Kind: Never, Why: "invalid email address", Hard: true}, 0},
+		}, Result{}, &Error{Kind: PermanentFailure, Why: "invalid email address", Hard: true}, 0},
 		"what a server says is one line": {map[string]string{"DOT": "250-2.0.0 one\r\n250 2.0.0 two\r\n"}, testMail, Result{QueueID: "2.0.0 one 2.0.0 two"}, nil, 1},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -397,12 +397,12 @@ func TestSignIn(t *testing.T) {
 
 	s.set("AUTH", "535 5.7.8 no\r\n")
 	var e *Error
-	if err := send(); !errors.As(err, &e) || e.Kind != Account || !e.Lasting {
+	if err := send(); !errors.As(err, &e) || e.Kind != AccountFailure || !e.Lasting {
 		t.Errorf("a wrong password: got %v, want a lasting fault of the account", err)
 	}
 
 	s.set("AUTH", "454 4.7.0 not now\r\n")
-	if err := send(); !errors.As(err, &e) || e.Kind != Account || e.Lasting {
+	if err := send(); !errors.As(err, &e) || e.Kind != AccountFailure || e.Lasting {
 		t.Errorf("a sign-in that doesn't work just now: got %v, want a fault that passes", err)
 	}
 
@@ -418,7 +418,7 @@ func TestNothingIsSentWithoutTLS(t *testing.T) {
 	c.TLS = maildial.StartTLS
 	_, err := (&Route{Config: c}).Connection().Send(t.Context(), testMail, Hooks{})
 	var e *Error
-	if !errors.As(err, &e) || e.Kind != Account || !e.Lasting || len(s.mails) != 0 {
+	if !errors.As(err, &e) || e.Kind != AccountFailure || !e.Lasting || len(s.mails) != 0 {
 		t.Errorf("a server without STARTTLS: got %v, %d mails; want a lasting fault and none", err, len(s.mails))
 	}
 }
@@ -426,7 +426,7 @@ func TestNothingIsSentWithoutTLS(t *testing.T) {
 func TestServerDown(t *testing.T) {
 	_, err := (&Route{Config: Config{Server: maildial.Server{Address: testenv.FreeAddr(t), TLS: maildial.NoTLS}}}).Connection().Send(t.Context(), testMail, Hooks{})
 	var e *Error
-	if !errors.As(err, &e) || e.Kind != Account || e.Lasting {
+	if !errors.As(err, &e) || e.Kind != AccountFailure || e.Lasting {
 		t.Errorf("got %v, want a fault of the account that passes", err)
 	}
 }

@@ -61,10 +61,10 @@ type Kind uint8
 
 // The kinds of failure.
 const (
-	Later          Kind = iota // temporary failure of this message
-	Never                      // permanent failure of this message
-	Account                    // affects all messages: outage, bad credentials or bad certificate
-	OutcomeUnknown             // the connection broke at the final dot; possibly delivered
+	TemporaryFailure Kind = iota // temporary failure of this message
+	PermanentFailure             // permanent failure of this message
+	AccountFailure               // affects all messages: outage, bad credentials or bad certificate
+	OutcomeUnknown               // the connection broke at the final dot; possibly delivered
 )
 
 // Error is a failure to send a message.
@@ -77,7 +77,7 @@ type Error struct {
 	Err     error
 	broken  bool // Account: a new connection may succeed
 
-	// Unexplained is set for Later and Never if the reply blames neither the recipient's mailbox nor
+	// Unexplained is set for TemporaryFailure and PermanentFailure if the reply blames neither the recipient's mailbox nor
 	// the message's size or format. Only the outcome of other messages shows whether the account is
 	// at fault.
 	Unexplained bool

@@ -25,7 +25,7 @@ func TestTimeouts(t *testing.T) {
 		"no answer to the dot: unsure":                {11 * time.Minute, "DOT", OutcomeUnknown, false},
 		"the greeting takes four minutes":             {4 * time.Minute, "GREETING", 0, true},
 		"RCPT takes four minutes":                     {4 * time.Minute, "RCPT", 0, true},
-		"no answer to DATA: the account rests":        {3 * time.Minute, "DATA", Account, false},
+		"no answer to DATA: the account rests":        {3 * time.Minute, "DATA", AccountFailure, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {

@@ -26,7 +26,7 @@ type MailDeviceCode struct {
 var ErrMailCodePending = errors.New("nobody has confirmed the code yet")
 
 // PastedRedirect is the OAuth redirect URI to use when the provider can't redirect to the desk.
-// Nothing listens there: the user copies the URL from their browser, for FinishPasted. Providers
+// Nothing listens there: the user copies the URL from their browser, for FinishSignInFromURL. Providers
 // accept it for desktop applications.
 const PastedRedirect = "http://localhost"
 

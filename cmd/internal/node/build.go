@@ -124,7 +124,7 @@ func (n *Node) buildChat() error {
 			StaffURL:    func() string { return n.web.StaffURL(deskurl.Staff(n.cfg)) },
 			Directory:   n.directory,
 			Codes:       n.widget,
-			MailStalled: n.mail.Stalled,
+			MailStalled: n.mail.IsMailStalled,
 
 			IsOwnAddress: n.mail.IsOwnAddress,
 			RetryAudit:   n.auditCounts.Retry,

@@ -244,7 +244,7 @@ func TestAssigneeHearsOfColleaguesAndBounces(t *testing.T) {
 	d.as("admin", &desk.SetSetting{Setting: desk.Setting{Name: "clock.mail_hold", Value: "1ms"}})
 	d.as("eli", &desk.SetTicketRequester{Ticket: 1, Email: "mara@" + unknownDomain})
 	d.as("eli", &desk.ReplyTicket{Ticket: 1, Text: "Ten cents."})
-	d.nextMail(desk.MailStaff, "could not be delivered", mail.StaffNoReplyHead)
+	d.nextMail(desk.MailStaff, "could not be delivered", mail.StaffNoReplyHeader)
 }
 
 func TestEmailedAnswerIsSignedOnce(t *testing.T) {

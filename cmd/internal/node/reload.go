@@ -224,5 +224,5 @@ func (n *Node) reloadMail(ctx context.Context, cfg config.Config) error {
 	if err != nil {
 		return err
 	}
-	return n.mail.Change(ctx, own)
+	return n.mail.Reconfigure(ctx, own)
 }

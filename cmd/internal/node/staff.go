@@ -95,7 +95,7 @@ func (n *Node) newPages(accounts *auth.Service) (*staff.Pages, error) {
 	}
 
 	deps.Admin.StatsFetched = func() { n.auditCounts.Add(desk.AuditFetched, "") }
-	deps.Tickets.MailStalled = n.mail.Stalled
+	deps.Tickets.MailStalled = n.mail.IsMailStalled
 	deps.Tickets.MailFailing = n.monitor.MailFailing
 	deps.Admin.PictureClient = n.pictureClient()
 	deps.Tickets.MailHTML = mailadapter.HTMLPart

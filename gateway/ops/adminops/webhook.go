@@ -14,8 +14,8 @@ import (
 // Webhooks is the service that stores webhooks, with encrypted URLs, and delivers to them.
 type Webhooks interface {
 	AddWebhook(ctx context.Context, by desk.Actor, x desk.NewWebhook) (id, secret string, err error)
-	// TryWebhook sends a test message and returns the delivery status, which is empty on a timeout.
-	TryWebhook(ctx context.Context, by desk.Actor, id string) (desk.WebhookStatus, error)
+	// TestWebhook sends a test message and returns the delivery status, which is empty on a timeout.
+	TestWebhook(ctx context.Context, by desk.Actor, id string) (desk.WebhookStatus, error)
 }
 
 // AddWebhook creates a webhook and returns its ID and signing secret. Webhooks for chat channels

@@ -75,7 +75,7 @@ func (s *Service) chatPage(w http.ResponseWriter, r *http.Request) error {
 		Embedded:    r.URL.Query().Get("embed") != "",
 		Inline:      r.URL.Query().Get("embed") == "inline",
 		ButtonText:  v.widget.Text,
-		Mail:        !s.cfg.Mailer.Stalled() && !suspended && !v.noTranscripts,
+		Mail:        !s.cfg.Mailer.IsMailStalled() && !suspended && !v.noTranscripts,
 		Unseen:      unseen,
 		Titles:      s.titles.Load(),
 		Parameters:  parameters,

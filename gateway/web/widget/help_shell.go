@@ -82,7 +82,7 @@ func (s *Service) askPanel(rd desk.Reader, f ui.Frame, v departmentView) (ui.Ask
 	}
 
 	due, err := rota.ReplyDue(*d, special, desk.TimeOf(now))
-	if err == nil && due.After(now) && !s.cfg.Mailer.Stalled() {
+	if err == nil && due.After(now) && !s.cfg.Mailer.IsMailStalled() {
 		panel.ReplyBy = f.Due(due, now)
 	}
 	return panel, nil

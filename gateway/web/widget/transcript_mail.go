@@ -20,8 +20,8 @@ import (
 // for a malformed address, and with Busy if the address has reached its daily limit.
 type Mailer interface {
 	QueueOnce(ctx context.Context, l desk.SystemMail) error
-	// Stalled reports whether the desk has no mail account that is switched on.
-	Stalled() bool
+	// IsMailStalled reports whether the desk has no mail account that is switched on.
+	IsMailStalled() bool
 }
 
 // transcriptTTL is how long an emailed link is valid. Keep it in sync with the email's text.
@@ -46,7 +46,7 @@ func (s *Service) mailTranscript(r *http.Request, p patron, body transcriptReque
 	if err != nil {
 		return err
 	}
-	if suspended || s.cfg.Mailer.Stalled() {
+	if suspended || s.cfg.Mailer.IsMailStalled() {
 		return web.NewProblem(http.StatusConflict, web.CodeNoMail, "This desk is not set up to send email.")
 	}
 	if err := s.limitMail(r, "Too many emails have been requested from this network."); err != nil {

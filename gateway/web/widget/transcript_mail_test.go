@@ -27,7 +27,7 @@ type fakeMailer struct {
 	stalled atomic.Bool
 }
 
-func (p *fakeMailer) Stalled() bool { return p.stalled.Load() }
+func (p *fakeMailer) IsMailStalled() bool { return p.stalled.Load() }
 
 func (p *fakeMailer) QueueOnce(_ context.Context, l desk.SystemMail) error {
 	p.mu.Lock()

@@ -61,7 +61,7 @@ func (s *Server) listMail(r desk.Reader, _ struct{}) ([]MailResult, error) {
 			Departments: a.Departments,
 			Problem:     v.Problem,
 			Lasting:     v.Permanent,
-			Testing:     s.Mail.Testing(a.ID),
+			Testing:     s.Mail.IsSelfTestRunning(a.ID),
 			Out:         f.Sent,
 			Back:        f.Arrived,
 			Why:         f.Why,
@@ -143,7 +143,7 @@ func (s *Server) beginMailSignIn(ctx context.Context, args MailSignInArgs) (desk
 	}
 
 	if args.DeviceCode || prefersDeviceCode(account, args.CanPaste) {
-		code, err := s.Mail.BeginDevice(ctx, replica.Admin(), args.ID)
+		code, err := s.Mail.BeginDeviceFlow(ctx, replica.Admin(), args.ID)
 		return code, adminops.ExplainMail(err)
 	}
 
@@ -166,7 +166,7 @@ func prefersDeviceCode(a *desk.MailAccount, canPaste bool) bool {
 type MailPasted struct{ Address string }
 
 func (s *Server) finishMailPasted(ctx context.Context, a MailPasted) (MailSignedIn, error) {
-	id, err := s.Mail.FinishPasted(ctx, replica.Admin(), a.Address)
+	id, err := s.Mail.FinishSignInFromURL(ctx, replica.Admin(), a.Address)
 	return s.mailSignedIn(ctx, id, err)
 }
 
@@ -178,7 +178,7 @@ type MailSignedIn struct {
 }
 
 func (s *Server) finishMailSignIn(ctx context.Context, a desk.MailDeviceCode) (MailSignedIn, error) {
-	id, err := s.Mail.FinishDevice(ctx, replica.Admin(), a.Handle)
+	id, err := s.Mail.PollDeviceFlow(ctx, replica.Admin(), a.Handle)
 	switch {
 	case errors.Is(err, oauth.ErrSlowDown):
 		return MailSignedIn{Slower: oauth.SlowDown}, nil

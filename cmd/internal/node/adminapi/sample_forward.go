@@ -18,7 +18,7 @@ type SampleForwardArgs struct {
 	TeamName, TeamEmail, TeamReply string
 }
 
-func (s *Server) isDemo() bool { return s.Mail.Captured() && !s.Mail.Stalled() }
+func (s *Server) isDemo() bool { return s.Mail.Captured() && !s.Mail.IsMailStalled() }
 
 // addSampleForward forwards a patron's newest ticket, and files the team's reply. It acts as a staff
 // member and makes up an email, so only the demo accepts it.

@@ -66,13 +66,13 @@ func (s *Server) addWebhook(ctx context.Context, x desk.NewWebhook) (WebhookResu
 	id, secret, err := s.manager().AddWebhook(ctx, s.Mail, x)
 	r := WebhookResult{ID: id, Secret: secret}
 	if u, errURL := url.Parse(strings.TrimSpace(x.URL)); errURL == nil {
-		r.Problem = s.Mail.WebhookTrouble(desk.WebhookView{Webhook: desk.Webhook{ID: id, Host: u.Host}}, s.Store.Now())
+		r.Problem = s.Mail.DescribeWebhookProblem(desk.WebhookView{Webhook: desk.Webhook{ID: id, Host: u.Host}}, s.Store.Now())
 	}
 	return r, err
 }
 
 func (s *Server) testWebhook(ctx context.Context, a ByID) (WebhookResult, error) {
-	status, err := s.Mail.TryWebhook(ctx, replica.Admin(), a.ID)
+	status, err := s.Mail.TestWebhook(ctx, replica.Admin(), a.ID)
 	return WebhookResult{ID: a.ID, Taken: status.Accepted, Answer: status.Answer}, err
 }
 

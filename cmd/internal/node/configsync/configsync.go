@@ -60,7 +60,7 @@ func (v fileValue) changedSince(before fileValue) bool {
 	return v.Value != before.Value && (v.Value != v.Default || before.Value != before.Default)
 }
 
-// mailAccountKey is the key in appliedFile for the digest that bridge.ShareLocal returns.
+// mailAccountKey is the key in appliedFile for the digest that bridge.ShareConfiguredAccount returns.
 const mailAccountKey = "mail.account"
 
 // fileValues returns the desk-wide settings in a configuration, keyed by setting name.
@@ -125,7 +125,7 @@ func (s *Syncer) syncOnce(ctx context.Context) error {
 
 	values[sitesKey] = fileValue{Value: sites}
 
-	account, errShare := s.Mail.ShareLocal(ctx, before[mailAccountKey].Value, joined != nil)
+	account, errShare := s.Mail.ShareConfiguredAccount(ctx, before[mailAccountKey].Value, joined != nil)
 	if account != "" {
 		values[mailAccountKey] = fileValue{Value: account}
 	}

@@ -71,7 +71,7 @@ func (m *Monitor) alertRoute(ctx context.Context) (route adminops.AlertRoute, er
 
 	route.HasTarget = m.Mail.HasProblemTarget(ctx)
 	route.EmailOff = off != "" || m.Demo || m.Config.Desk.Trial
-	route.CanSend = !m.Mail.Stalled() && !m.Mail.Captured()
+	route.CanSend = !m.Mail.IsMailStalled() && !m.Mail.Captured()
 	route.Addresses, err = m.Mail.AdminAddresses(ctx)
 	return route, err
 }

@@ -66,7 +66,7 @@ func (m *Monitor) CheckQuorum(ctx context.Context) {
 			title = "The desk is back"
 			summary = "The desk has a majority again, after " + away.Round(time.Second).String() + "."
 		}
-		m.Mail.NodesAlert(ctx, title, summary, quorum)
+		m.Mail.SendClusterAlert(ctx, title, summary, quorum)
 	}
 }
 
@@ -136,7 +136,7 @@ func (m *Monitor) RunAlerts(ctx context.Context) error {
 		for _, p := range w.observe(time.Now(), s.details) {
 			if p.local || (s.Quorum && s.Leader == s.ID) {
 				m.Log.Warn("the desk needs attention", "problem", p.text)
-				m.Mail.NodesAlert(ctx, p.title, p.text, s.Quorum)
+				m.Mail.SendClusterAlert(ctx, p.title, p.text, s.Quorum)
 			}
 		}
 	}

@@ -135,7 +135,7 @@ func (m *Monitor) webhookProblems(ctx context.Context, now time.Time) (out []pro
 	for _, w := range all {
 		out = append(out, nonEmpty(problem{
 			title:       "The webhook " + w.ID + " is failing",
-			text:        m.Mail.WebhookTrouble(w, now),
+			text:        m.Mail.DescribeWebhookProblem(w, now),
 			failedAlert: slices.Equal(w.Types, []desk.WebhookType{desk.WebhookAlert}),
 		})...)
 	}

@@ -52,7 +52,7 @@ func (m *Monitor) StatusWithMailQueue(ctx context.Context) (Status, error) {
 
 // mailQueueProblems reports email to patrons that no account can send.
 func (m *Monitor) mailQueueProblems(ctx context.Context) []problem {
-	if !m.Mail.Stalled() {
+	if !m.Mail.IsMailStalled() {
 		return nil
 	}
 	w, err := desk.Get(ctx, m.Store, m.Store.Actor(), desk.Reader.Workload)
@@ -103,7 +103,7 @@ func (m *Monitor) alertMailProblems() []problem {
 	cfg := m.CurrentConfig()
 	targets, _ := cfg.AlarmTargets() // the configuration has been validated
 	byEmail := slices.ContainsFunc(targets, func(t target.Target) bool { return t.Kind == target.Mail })
-	if !byEmail || !m.Mail.Stalled() {
+	if !byEmail || !m.Mail.IsMailStalled() {
 		return nil
 	}
 

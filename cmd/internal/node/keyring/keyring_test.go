@@ -76,7 +76,7 @@ func TestActivatePending(t *testing.T) {
 // number of new keys.
 func TestReplyAddressesSurviveRotation(t *testing.T) {
 	key := func(b byte) []byte { return bytes.Repeat([]byte{b}, KeySize) }
-	was, err := bridge.Keys(MailKeys(Ring{Current: key('a')})...)
+	was, err := bridge.DeriveKeyring(MailKeys(Ring{Current: key('a')})...)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -85,7 +85,7 @@ func TestReplyAddressesSurviveRotation(t *testing.T) {
 	keys := Ring{Current: key('a')}
 	for i := range byte(MaxOlder) {
 		keys = Ring{Current: key('b' + i), Older: append([][]byte{keys.Current}, keys.Older...)}
-		ring, err := bridge.Keys(MailKeys(keys)...)
+		ring, err := bridge.DeriveKeyring(MailKeys(keys)...)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -32,11 +32,11 @@ func LoadConfig(cfg config.Config) (l bridge.LocalConfig, err error) {
 	a.Password, errP = config.ReadSecret("mail.password_file", m.PasswordFile)
 	a.IMAPPassword, errI = config.ReadSecret("mail.imap_password_file", m.IMAPPasswordFile)
 	a.Server = m.Server
-	a.TLS = maildial.Mode(m.TLS, m.Server)
+	a.TLS = maildial.TLSMode(m.TLS, m.Server)
 	a.User = m.User
 	if m.IMAP != "" {
 		a.IMAP = m.IMAP
-		a.IMAPTLS = maildial.Mode(m.TLS, m.IMAP)
+		a.IMAPTLS = maildial.TLSMode(m.TLS, m.IMAP)
 		a.IMAPUser = m.IMAPUser
 		a.Folder = m.IMAPFolder
 	}
@@ -89,5 +89,5 @@ func (m Mailer) Keep(ctx context.Context, q *desk.AskQuestion, all []widget.Form
 	for _, f := range all {
 		files = append(files, mail.File{Name: f.Name, Type: f.Type, Data: f.Data})
 	}
-	return m.Bridge.KeepFiles(ctx, q, files)
+	return m.Bridge.StoreFiles(ctx, q, files)
 }

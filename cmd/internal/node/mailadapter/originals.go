@@ -53,7 +53,7 @@ func HTMLPart(ctx context.Context, raw []byte, picture func(name string) string)
 // mailView renders an email for display. parent is the 1-based number of the attachment that holds
 // a forwarded message, or 0 for the outer message.
 func mailView(m *mail.Message, files []mail.Attachment, parent int, picture func(file int) string) tickets.MailView {
-	page := m.Page(func(id string) string {
+	page := m.SafeHTML(func(id string) string {
 		for i, a := range files {
 			if a.In == parent && strings.EqualFold(a.ContentID, id) {
 				return picture(i)

@@ -15,5 +15,5 @@ func (m Mailer) KeepUploads(ctx context.Context, q *desk.AskQuestion, uploads []
 	for _, f := range uploads {
 		files = append(files, mail.File{Name: f.Name, Type: f.Type, Data: f.Data})
 	}
-	return m.Bridge.KeepFiles(ctx, q, files)
+	return m.Bridge.StoreFiles(ctx, q, files)
 }

@@ -76,7 +76,7 @@ func TestHealthChecksAreCentralised(t *testing.T) {
 		}
 	}
 
-	if got := slices.Compact(callers["NodesAlert"]); !slices.Equal(got, []string{"CheckQuorum", "RunAlerts"}) {
+	if got := slices.Compact(callers["SendClusterAlert"]); !slices.Equal(got, []string{"CheckQuorum", "RunAlerts"}) {
 		t.Errorf("%q raise alerts; put the problem on the list, with a title", got)
 	}
 }

@@ -137,7 +137,7 @@ func (p *Pages) SignMailAccountIn(w http.ResponseWriter, r *http.Request, who *s
 
 	switch {
 	case handle != "":
-		id, err = service.FinishDevice(ctx, who.Actor, handle)
+		id, err = service.PollDeviceFlow(ctx, who.Actor, handle)
 		if err == nil {
 			return p.finishMailSignIn(w, r, who, id)
 		}
@@ -148,12 +148,12 @@ func (p *Pages) SignMailAccountIn(w http.ResponseWriter, r *http.Request, who *s
 			err = nil
 		}
 	case address != "":
-		id, err = service.FinishPasted(ctx, who.Actor, address)
+		id, err = service.FinishSignInFromURL(ctx, who.Actor, address)
 		if err == nil {
 			return p.finishMailSignIn(w, r, who, id)
 		}
 	case by == "code":
-		data.Code, err = service.BeginDevice(ctx, who.Actor, id)
+		data.Code, err = service.BeginDeviceFlow(ctx, who.Actor, id)
 	case by == "address":
 		data.Page, err = service.SignInURL(ctx, who.Actor, id, desk.PastedRedirect)
 	default:

@@ -26,22 +26,22 @@ type MailAccounts interface {
 	Accounts(r desk.Reader) []*desk.MailAccount
 	// SignInURL returns the OAuth authorization URL for the given redirect URI.
 	SignInURL(ctx context.Context, by desk.Actor, id, redirect string) (string, error)
-	// FinishPasted completes authorization from a desk.PastedRedirect URL that the user copied from
+	// FinishSignInFromURL completes authorization from a desk.PastedRedirect URL that the user copied from
 	// the browser.
-	FinishPasted(ctx context.Context, by desk.Actor, address string) (id string, err error)
+	FinishSignInFromURL(ctx context.Context, by desk.Actor, address string) (id string, err error)
 	// FinishSignIn completes authorization with the state and code from the OAuth callback.
 	FinishSignIn(ctx context.Context, by desk.Actor, redirect, state, code string) (id string, err error)
-	// BeginDevice starts the device code flow.
-	BeginDevice(ctx context.Context, by desk.Actor, id string) (desk.MailDeviceCode, error)
-	// FinishDevice completes the device code flow. It returns desk.ErrMailCodePending until the
+	// BeginDeviceFlow starts the device code flow.
+	BeginDeviceFlow(ctx context.Context, by desk.Actor, id string) (desk.MailDeviceCode, error)
+	// PollDeviceFlow completes the device code flow. It returns desk.ErrMailCodePending until the
 	// user has entered the code.
-	FinishDevice(ctx context.Context, by desk.Actor, handle string) (id string, err error)
+	PollDeviceFlow(ctx context.Context, by desk.Actor, handle string) (id string, err error)
 	// ViewMailbox returns a preview of the mailbox, so that an admin can check that it is the right
 	// one.
 	ViewMailbox(ctx context.Context, by desk.Actor, id string) (desk.MailboxView, error)
 	// TestAccount starts a test, and Testing reports whether one is running on this node.
 	TestAccount(ctx context.Context, by desk.Actor, id string) error
-	Testing(id string) bool
+	IsSelfTestRunning(id string) bool
 }
 
 const mailAccountsPath = "/mail-accounts"
@@ -131,7 +131,7 @@ func (p *Pages) describeMailStatus(rd desk.Reader, a *desk.MailAccount, row *mai
 	switch {
 	case a.Off:
 		set("wait", "off", "This account is disabled. Emails stay queued until it is enabled.")
-	case p.deps.Accounts.Testing(a.ID):
+	case p.deps.Accounts.IsSelfTestRunning(a.ID):
 		set("wait", "being tested", "Sending a test email. This takes up to a minute.")
 	case v.Problem != "" && a.Unconfirmed():
 		set("wait", "action needed", asSentence(v.Problem))

@@ -161,7 +161,7 @@ func (p *Pages) AddWebhook(w http.ResponseWriter, r *http.Request, who *session.
 // TestWebhook handles POST /webhooks/{id}/test.
 func (p *Pages) TestWebhook(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	id := r.PathValue("id")
-	result, err := p.deps.Webhooks.TryWebhook(r.Context(), who.Actor, id)
+	result, err := p.deps.Webhooks.TestWebhook(r.Context(), who.Actor, id)
 	switch {
 	case err != nil:
 		return err

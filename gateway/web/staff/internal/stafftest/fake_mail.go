@@ -69,7 +69,7 @@ func (p *FakeMailProvider) SignInURL(_ context.Context, _ desk.Actor, id, redire
 	return "https://login.provider.example/?" + url.Values{"state": {id}, "redirect_uri": {redirect}}.Encode(), nil
 }
 
-func (p *FakeMailProvider) FinishPasted(ctx context.Context, by desk.Actor, address string) (string, error) {
+func (p *FakeMailProvider) FinishSignInFromURL(ctx context.Context, by desk.Actor, address string) (string, error) {
 	at, err := url.Parse(address)
 	if err != nil {
 		return "", err
@@ -84,11 +84,11 @@ func (p *FakeMailProvider) FinishSignIn(_ context.Context, _ desk.Actor, _, stat
 	return state, nil
 }
 
-func (p *FakeMailProvider) BeginDevice(_ context.Context, _ desk.Actor, id string) (desk.MailDeviceCode, error) {
+func (p *FakeMailProvider) BeginDeviceFlow(_ context.Context, _ desk.Actor, id string) (desk.MailDeviceCode, error) {
 	return desk.MailDeviceCode{URL: "https://provider.example/device", Code: "ABCD-EFGH", Handle: id}, nil
 }
 
-func (p *FakeMailProvider) FinishDevice(_ context.Context, _ desk.Actor, handle string) (string, error) {
+func (p *FakeMailProvider) PollDeviceFlow(_ context.Context, _ desk.Actor, handle string) (string, error) {
 	if !p.Typing {
 		return "", desk.ErrMailCodePending
 	}
@@ -116,7 +116,7 @@ func (p *FakeMailProvider) TestAccount(_ context.Context, _ desk.Actor, id strin
 	return nil
 }
 
-func (p *FakeMailProvider) Testing(string) bool { return false }
+func (p *FakeMailProvider) IsSelfTestRunning(string) bool { return false }
 
 // mailError is a mail service error with a message for users.
 type mailError string

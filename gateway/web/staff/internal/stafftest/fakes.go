@@ -222,6 +222,6 @@ func (h *FakeWebhooks) AddWebhook(ctx context.Context, by desk.Actor, x desk.New
 	return id, secret, err
 }
 
-func (h *FakeWebhooks) TryWebhook(context.Context, desk.Actor, string) (desk.WebhookStatus, error) {
+func (h *FakeWebhooks) TestWebhook(context.Context, desk.Actor, string) (desk.WebhookStatus, error) {
 	return h.Answer, nil
 }
