@@ -38,7 +38,7 @@ type Config struct {
 	// Secret derives decoy salts for unknown accounts. It must be at least 16 bytes, the same on
 	// all nodes, and never change; otherwise differing salts would allow user enumeration.
 	Secret []byte
-	// Passes is the key that signs NewPass tokens. It must be the same on all nodes, and defaults
+	// Passes is the key that signs NewTwoFactorToken tokens. It must be the same on all nodes, and defaults
 	// to Secret.
 	Passes []byte
 	// SecretBox encrypts stored TOTP secrets, and FormBox encrypts state in forms and cookies. Both

@@ -12,8 +12,8 @@ import (
 
 // Errors that a Directory returns, in addition to *desk.Error.
 var (
-	ErrCredentials = errors.New("the directory rejected the username or password")
-	ErrNoAnswer    = errors.New("the directory is unavailable")
+	ErrCredentials          = errors.New("the directory rejected the username or password")
+	ErrDirectoryUnavailable = errors.New("the directory is unavailable")
 )
 
 // Directory verifies passwords against an external directory such as LDAP.
@@ -21,8 +21,8 @@ type Directory interface {
 	// SignIn verifies directory credentials and returns the linked account. If owner is set, the
 	// entry is first linked to that account, whose own password the caller must have verified.
 	SignIn(ctx context.Context, username, password, owner string) (account string, err error)
-	// Opens reports whether account has a confirmed link to this directory. See Identities.Joined.
-	Opens(ctx context.Context, account string) (bool, error)
+	// IsLinkedAccount reports whether account has a confirmed link to this directory. See Identities.IsLinked.
+	IsLinkedAccount(ctx context.Context, account string) (bool, error)
 }
 
 // checkDirectory returns the account for directory credentials, or "" if they are wrong. An account
@@ -31,7 +31,7 @@ type Directory interface {
 func (s *Service) checkDirectory(ctx context.Context, username, password string, hasLocalPassword bool) (account string, err error) {
 	ask := s.cfg.Directory != nil && username != ""
 	if ask && hasLocalPassword {
-		ask, err = s.cfg.Directory.Opens(ctx, username)
+		ask, err = s.cfg.Directory.IsLinkedAccount(ctx, username)
 	}
 	if ask && err == nil {
 		account, err = s.cfg.Directory.SignIn(ctx, username, password, "")
@@ -44,16 +44,16 @@ func directoryFailure(err error) error {
 	switch {
 	case err == nil || errors.Is(err, ErrCredentials):
 		return nil
-	case Refused(err) != nil:
+	case AsRefusal(err) != nil:
 		return &Failure{Condition: NotAuthorized, Err: err}
 	}
 	return &Failure{Condition: TemporaryFailure, Err: err}
 }
 
-// JoinDirectory links an account to the directory entry whose credentials are in t. The caller must
+// LinkDirectory links an account to the directory entry whose credentials are in t. The caller must
 // have verified the account's own password. Failures are throttled as in WebLogin. Errors are
 // *Failure.
-func (s *Service) JoinDirectory(ctx context.Context, account string, t WebAttempt) error {
+func (s *Service) LinkDirectory(ctx context.Context, account string, t WebAttempt) error {
 	username := strings.ToLower(strings.TrimSpace(t.Username))
 	if s.cfg.Directory == nil || len(username) > maxName {
 		return fail(NotAuthorized)

@@ -34,7 +34,9 @@ func (c *campus) SignIn(_ context.Context, name, password, _ string) (string, er
 	return "maya", nil
 }
 
-func (c *campus) Opens(_ context.Context, account string) (bool, error) { return account == "ben", nil }
+func (c *campus) IsLinkedAccount(_ context.Context, account string) (bool, error) {
+	return account == "ben", nil
+}
 
 func withCampus(t *testing.T) (*campus, *Service, func(name, password string) (string, error)) {
 	t.Helper()
@@ -79,14 +81,14 @@ func TestWebLoginWithTheDirectory(t *testing.T) {
 // TestDirectoryOutageDoesNotUseRateLimit, except where a password of the desk was found wrong.
 func TestDirectoryOutageDoesNotUseRateLimit(t *testing.T) {
 	c, s, login := withCampus(t)
-	c.err = ErrNoAnswer
+	c.err = ErrDirectoryUnavailable
 	for n := range 3 * attemptBurst {
-		if _, err := login("maya", theirs); !errors.Is(err, ErrNoAnswer) {
+		if _, err := login("maya", theirs); !errors.Is(err, ErrDirectoryUnavailable) {
 			t.Fatalf("try %d: %v", n, err)
 		}
 	}
 
-	if _, err := login("ben", "a guess"); !errors.Is(err, ErrNoAnswer) {
+	if _, err := login("ben", "a guess"); !errors.Is(err, ErrDirectoryUnavailable) {
 		t.Errorf("ben: %v", err)
 	}
 	if f, _ := s.webThrottle.failures.Get(source{"ben", limit.Network(office).String()}); f.n != 1 {

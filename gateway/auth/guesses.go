@@ -36,12 +36,12 @@ func newGuessCounter() *guessCounter {
 	return &guessCounter{alerts: make(chan string, guessAlertQueue), counts: newLRU[string, guessCount](maxGuessAccounts)}
 }
 
-// Guessed yields the accounts whose owners should be alerted to password guessing.
-func (s *Service) Guessed() <-chan string { return s.guesses.alerts }
+// PasswordGuessingAlerts yields the accounts whose owners should be alerted to password guessing.
+func (s *Service) PasswordGuessingAlerts() <-chan string { return s.guesses.alerts }
 
-// CodesGuessed yields the accounts whose owners should be alerted to repeated wrong two-factor
+// CodeGuessingAlerts yields the accounts whose owners should be alerted to repeated wrong two-factor
 // codes after a correct password.
-func (s *Service) CodesGuessed() <-chan string { return s.codeGuesses.alerts }
+func (s *Service) CodeGuessingAlerts() <-chan string { return s.codeGuesses.alerts }
 
 // add counts n wrong guesses and queues an alert once the threshold is reached.
 func (g *guessCounter) add(account string, n int) {

@@ -14,8 +14,8 @@ import (
 // ErrLeftGroups means that an externally authenticated user is in none of the permitted groups.
 var ErrLeftGroups = &desk.Error{Code: desk.NotAllowed, Field: desk.FieldGroups}
 
-// ErrTaken means that an identity resembles an account that it may not be linked to.
-var ErrTaken = &desk.Error{Code: desk.Exists, Field: desk.FieldAccount}
+// ErrUsernameConflict means that an identity resembles an account that it may not be linked to.
+var ErrUsernameConflict = &desk.Error{Code: desk.Exists, Field: desk.FieldAccount}
 
 // Identities maps single sign-on and directory identities to accounts. Sign-in, account linking and
 // directory sync all go through it.
@@ -46,13 +46,13 @@ func (i Identities) Admit(ctx context.Context, claims *desk.AdmitIdentity) (acco
 	}
 
 	var result desk.Result
-	err = ErrTaken
+	err = ErrUsernameConflict
 	if mayLink {
 		result, err = i.Store.Do(ctx, request)
 	}
 
 	switch {
-	case errors.Is(err, ErrTaken) && !cmd.Join && cmd.Invitation == "":
+	case errors.Is(err, ErrUsernameConflict) && !cmd.Join && cmd.Invitation == "":
 		return "", i.recordConflict(ctx, &cmd)
 	case err != nil:
 		return "", err
@@ -65,9 +65,9 @@ func (i Identities) Admit(ctx context.Context, claims *desk.AdmitIdentity) (acco
 	return result.Staff, nil
 }
 
-// Join links an identity to account at its owner's request. The caller must have verified the
+// Link links an identity to account at its owner's request. The caller must have verified the
 // account's password.
-func (i Identities) Join(ctx context.Context, claims *desk.AdmitIdentity, account string) error {
+func (i Identities) Link(ctx context.Context, claims *desk.AdmitIdentity, account string) error {
 	cmd := *claims
 	cmd.Account = account
 	cmd.Join = true
@@ -75,7 +75,7 @@ func (i Identities) Join(ctx context.Context, claims *desk.AdmitIdentity, accoun
 	return err
 }
 
-// recordConflict records a user's conflicts with existing accounts and returns ErrTaken. It records
+// recordConflict records a user's conflicts with existing accounts and returns ErrUsernameConflict. It records
 // nothing if their groups exclude them anyway.
 func (i Identities) recordConflict(ctx context.Context, cmd *desk.AdmitIdentity) error {
 	if cmd.Managed && cmd.Role == 0 {
@@ -96,21 +96,21 @@ func (i Identities) recordConflict(ctx context.Context, cmd *desk.AdmitIdentity)
 		}
 	}
 	if err == nil {
-		return ErrTaken
+		return ErrUsernameConflict
 	}
 
 	return err
 }
 
-// Joined reports whether an account has a confirmed link to an entry in a directory.
-func (i Identities) Joined(ctx context.Context, directory, account string) (bool, error) {
+// IsLinked reports whether an account has a confirmed link to an entry in a directory.
+func (i Identities) IsLinked(ctx context.Context, directory, account string) (bool, error) {
 	return desk.Get(ctx, i.Store, desk.NodeActor(i.Node), func(r desk.Reader) bool {
 		return r.HasVerifiedDirectoryLink(directory, account)
 	})
 }
 
-// Refused returns err as a *desk.Error if it is a definite rejection, and nil otherwise.
-func Refused(err error) *desk.Error {
+// AsRefusal returns err as a *desk.Error if it is a definite rejection, and nil otherwise.
+func AsRefusal(err error) *desk.Error {
 	e, ok := errors.AsType[*desk.Error](err)
 	if ok && (e.Code == desk.NotAllowed || e.Code == desk.Exists || e.Code == desk.Invalid) {
 		return e

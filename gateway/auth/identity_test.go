@@ -128,7 +128,7 @@ func TestIdentityLinkingRules(t *testing.T) {
 			"come":             func(t *rapid.T) { outside(t, false, func() { _, _ = door.Admit(t.Context(), said(t)) }) },
 			"come another way": func(t *rapid.T) { outside(t, false, func() { _ = s.Admin(said(t)) }) },
 			"join": func(t *rapid.T) {
-				outside(t, true, func() { _ = door.Join(t.Context(), said(t), accounts.Draw(t, "owner")) })
+				outside(t, true, func() { _ = door.Link(t.Context(), said(t), accounts.Draw(t, "owner")) })
 			},
 			"leave": func(t *rapid.T) {
 				outside(t, false, func() {

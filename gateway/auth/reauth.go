@@ -8,17 +8,17 @@ import (
 	"time"
 )
 
-// Change is a kind of sensitive change that requires re-authentication.
-type Change uint8
+// SensitiveChange is a kind of sensitive change that requires re-authentication.
+type SensitiveChange uint8
 
 // The kinds of change.
 const (
-	// OwnSignIn changes the user's own password, two-factor setup or single sign-on link. Erasure,
+	// ChangeOwnCredentials changes the user's own password, two-factor setup or single sign-on link. Erasure,
 	// which is irreversible, requires the same proof.
-	OwnSignIn Change = iota
-	// NewAccess grants access that outlasts the web session. That covers device passwords, and
+	ChangeOwnCredentials SensitiveChange = iota
+	// ChangeGrantsAccess grants access that outlasts the web session. That covers device passwords, and
 	// admin actions that give access to an account, raise its role, or redirect its email or chats.
-	NewAccess
+	ChangeGrantsAccess
 )
 
 // RecentAuth is the authentication that a web session has completed within ReauthTTL.
@@ -26,9 +26,9 @@ type RecentAuth string
 
 // The kinds of recent authentication.
 const (
-	ShownNothing    RecentAuth = ""
-	ShownSignIn     RecentAuth = "sign-in"  // a full sign-in
-	ShownAtProvider RecentAuth = "provider" // re-authenticated at the identity provider, with no change made since
+	RecentAuthNone       RecentAuth = ""
+	RecentAuthSignIn     RecentAuth = "sign-in"  // a full sign-in
+	RecentAuthAtProvider RecentAuth = "provider" // re-authenticated at the identity provider, with no change made since
 )
 
 // ReauthTTL is how long an authentication counts as recent.
@@ -41,12 +41,12 @@ type ReauthRequirement struct {
 }
 
 // ReauthFor returns the credentials that a change requires. These are the same as for signing in,
-// except that NewAccess accepts a recent authentication instead.
-func ReauthFor(c Change, shown RecentAuth, twoFactor bool) ReauthRequirement {
-	if c == NewAccess && shown != ShownNothing {
+// except that ChangeGrantsAccess accepts a recent authentication instead.
+func ReauthFor(c SensitiveChange, shown RecentAuth, twoFactor bool) ReauthRequirement {
+	if c == ChangeGrantsAccess && shown != RecentAuthNone {
 		return ReauthRequirement{}
 	}
-	return ReauthRequirement{SignIn: shown != ShownAtProvider, Code: twoFactor}
+	return ReauthRequirement{SignIn: shown != RecentAuthAtProvider, Code: twoFactor}
 }
 
 // Seal encrypts state for a form or cookie. The result is bound to holder, such as a web session,

@@ -6,16 +6,16 @@ import "testing"
 
 func TestReauthFor(t *testing.T) {
 	for _, c := range []struct {
-		change       Change
+		change       SensitiveChange
 		shown        RecentAuth
 		signIn, code bool
 	}{
-		{OwnSignIn, ShownNothing, true, true},
-		{OwnSignIn, ShownSignIn, true, true},
-		{OwnSignIn, ShownAtProvider, false, true},
-		{NewAccess, ShownNothing, true, true},
-		{NewAccess, ShownSignIn, false, false},
-		{NewAccess, ShownAtProvider, false, false},
+		{ChangeOwnCredentials, RecentAuthNone, true, true},
+		{ChangeOwnCredentials, RecentAuthSignIn, true, true},
+		{ChangeOwnCredentials, RecentAuthAtProvider, false, true},
+		{ChangeGrantsAccess, RecentAuthNone, true, true},
+		{ChangeGrantsAccess, RecentAuthSignIn, false, false},
+		{ChangeGrantsAccess, RecentAuthAtProvider, false, false},
 	} {
 		for _, twoFactor := range []bool{false, true} {
 			if got := ReauthFor(c.change, c.shown, twoFactor); got != (ReauthRequirement{c.signIn, c.code && twoFactor}) {

@@ -108,9 +108,9 @@ func (s *Service) codeMatches(account string, sealed []byte, code string, step u
 	return subtle.ConstantTimeCompare([]byte(strings.Join(strings.Fields(code), "")), []byte(want)) == 1, err
 }
 
-// FirstCode verifies the code that completes enrolment. It returns the command to commit and the
+// VerifyEnrolmentCode verifies the code that completes enrolment. It returns the command to commit and the
 // recovery codes, which are shown only once. ok is false if the code is wrong.
-func (s *Service) FirstCode(
+func (s *Service) VerifyEnrolmentCode(
 	account, sealed, code string, now time.Time,
 ) (cmd *desk.SetSecondFactor, recovery []string, ok bool, err error) {
 	step, err := s.codeStep(account, []byte(sealed), code, now)
@@ -145,8 +145,8 @@ type SecondFactors interface {
 // following TOTP code or a second recovery code.
 type TwoFactorCodes struct{ Code, Next string }
 
-// CodesWanted returns an account's second factor and the number of codes required in this browser.
-func (s *Service) CodesWanted(
+// RequiredCodes returns an account's second factor and the number of codes required in this browser.
+func (s *Service) RequiredCodes(
 	ctx context.Context, store SecondFactors, account, browser string,
 ) (f *desk.SecondFactor, wanted desk.RequiredCodes, err error) {
 	return store.SecondFactor(ctx, account, s.codeBrowser(browser, account) != "")
@@ -244,15 +244,15 @@ func (s *Service) useCodes(
 	return result.Value == "", err
 }
 
-// NewPass returns a short-lived token that proves the password was verified, for the two-factor
+// NewTwoFactorToken returns a short-lived token that proves the password was verified, for the two-factor
 // step.
-func (s *Service) NewPass(account string, now time.Time) string {
+func (s *Service) NewTwoFactorToken(account string, now time.Time) string {
 	until := strconv.FormatInt(now.Add(passTTL).Unix(), 10)
 	return account + " " + until + " " + hex.EncodeToString(macOf(s.cfg.Passes, "password given until "+until, account))
 }
 
-// CheckPass returns the account of a token from NewPass, or "" if it is invalid or has expired.
-func (s *Service) CheckPass(pass string, now time.Time) string {
+// CheckTwoFactorToken returns the account of a token from NewTwoFactorToken, or "" if it is invalid or has expired.
+func (s *Service) CheckTwoFactorToken(pass string, now time.Time) string {
 	parts := strings.Split(pass, " ")
 	if len(parts) != 3 {
 		return ""

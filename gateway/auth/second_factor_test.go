@@ -67,7 +67,7 @@ func TestSecondFactorDuringGuessing(t *testing.T) {
 			return c
 		}
 
-		x, _, ok, err := s.FirstCode("ana", key.Sealed, code(-30*time.Second), now)
+		x, _, ok, err := s.VerifyEnrolmentCode("ana", key.Sealed, code(-30*time.Second), now)
 		if err != nil || !ok {
 			t.Fatalf("got ok = %v, %v; want success", ok, err)
 		}

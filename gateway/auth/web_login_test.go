@@ -125,7 +125,7 @@ func TestGuessesFromTheSameNetwork(t *testing.T) {
 		}
 
 		select {
-		case who := <-s.Guessed():
+		case who := <-s.PasswordGuessingAlerts():
 			if who != "ana" {
 				t.Errorf("%q hears of it", who)
 			}
@@ -134,7 +134,7 @@ func TestGuessesFromTheSameNetwork(t *testing.T) {
 		}
 
 		select {
-		case <-s.Guessed():
+		case <-s.PasswordGuessingAlerts():
 			t.Error("she hears of it twice")
 		default:
 		}

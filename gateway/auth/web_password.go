@@ -38,10 +38,10 @@ const (
 
 // Reasons to refuse a new web password.
 var (
-	ErrTooShort = fmt.Errorf("account: a password must have at least %d characters", MinWebPassword)
-	ErrTooLong  = fmt.Errorf("account: a password must have at most %d characters", MaxWebPassword)
-	ErrCommon   = errors.New("account: that password is too common")
-	ErrInvalid  = errors.New("account: a password must not contain control characters")
+	ErrTooShort       = fmt.Errorf("account: a password must have at least %d characters", MinWebPassword)
+	ErrTooLong        = fmt.Errorf("account: a password must have at most %d characters", MaxWebPassword)
+	ErrCommonPassword = errors.New("account: that password is too common")
+	ErrInvalid        = errors.New("account: a password must not contain control characters")
 )
 
 // HashWebPassword returns the hash of a web password, in the PHC string format.
@@ -57,7 +57,7 @@ func HashWebPassword(password string) (string, error) {
 	case n > MaxWebPassword:
 		return "", ErrTooLong
 	case isCommon(p):
-		return "", ErrCommon
+		return "", ErrCommonPassword
 	}
 
 	salt := make([]byte, argonSalt)

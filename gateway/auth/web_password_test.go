@@ -15,9 +15,9 @@ func TestPasswordsThatAreRefused(t *testing.T) {
 		"short":                   ErrTooShort,
 		"ééééééééé":               ErrTooShort, // nine characters
 		strings.Repeat("ab", 101): ErrTooLong,
-		"aaaaaaaaaaaa":            ErrCommon,
-		"Password2026!":           ErrCommon,
-		"1234567890":              ErrCommon,
+		"aaaaaaaaaaaa":            ErrCommonPassword,
+		"Password2026!":           ErrCommonPassword,
+		"1234567890":              ErrCommonPassword,
 		"tab\tand more of it":     ErrInvalid,
 	} {
 		if _, err := HashWebPassword(password); !errors.Is(err, want) {

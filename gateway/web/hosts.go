@@ -45,7 +45,7 @@ func hostTable(cfg Config) (map[string]hostKind, error) {
 
 	cfg.shared.addHosts(table)
 	for _, alias := range cfg.aliases {
-		Shared{Patrons: alias}.addHosts(table)
+		SharedURLs{Patrons: alias}.addHosts(table)
 	}
 	return table, nil
 }

@@ -67,9 +67,9 @@ func (s *Server) OwnAddress(r *http.Request) (own netip.Prefix, ok bool) {
 	return netip.PrefixFrom(addr, 64).Masked(), true
 }
 
-// Encrypted reports whether the client uses TLS, either to this node or, according to
+// UsesTLS reports whether the client uses TLS, either to this node or, according to
 // X-Forwarded-Proto, to a trusted proxy.
-func (s *Server) Encrypted(r *http.Request) bool {
+func (s *Server) UsesTLS(r *http.Request) bool {
 	if r.TLS != nil {
 		return true
 	}
@@ -77,7 +77,7 @@ func (s *Server) Encrypted(r *http.Request) bool {
 	return trusted && strings.EqualFold(r.Header.Get("X-Forwarded-Proto"), "https")
 }
 
-// Proxy diagnoses a reverse proxy misconfiguration that makes Encrypted return false. It returns
+// Proxy diagnoses a reverse proxy misconfiguration that makes UsesTLS return false. It returns
 // advice for the sysadmin and the missing configuration line, or empty strings if it finds none.
 func (s *Server) Proxy(r *http.Request) (advice, line string) {
 	trusted := s.env.Load().cfg.TrustedProxies
@@ -85,7 +85,7 @@ func (s *Server) Proxy(r *http.Request) (advice, line string) {
 	proto := r.Header.Get("X-Forwarded-Proto")
 
 	switch known := contains(trusted, peer); {
-	case s.Encrypted(r) || !peer.IsValid() || (known && proto != ""):
+	case s.UsesTLS(r) || !peer.IsValid() || (known && proto != ""):
 		return "", ""
 	case known:
 		return "Already using HTTPS? Then the reverse proxy must send the X-Forwarded-Proto header. For nginx, add this line:",

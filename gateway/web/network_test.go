@@ -68,7 +68,7 @@ func TestConfigReload(t *testing.T) {
 	}
 
 	nodes := f.Nodes()
-	err := f.Change(Config{
+	err := f.Reconfigure(Config{
 		Sites: []string{site}, TrustedProxies: []netip.Prefix{netip.MustParsePrefix("10.0.0.0/8")},
 		CampusNetworks: []netip.Prefix{netip.MustParsePrefix("198.51.100.0/24")}, CampusLimits: 7,
 	})
@@ -76,7 +76,7 @@ func TestConfigReload(t *testing.T) {
 	if got := f.NetworkOf(r); err != nil || got != (Network{"198.51.100.0/24", 7, true}) || !f.OriginAllowed(r, site) {
 		t.Errorf("NetworkOf = %+v, %v; want {198.51.100.0/24 7 true}, with origin %s allowed", got, err, site)
 	}
-	if err := f.Change(Config{MetricsFrom: []netip.Prefix{netip.MustParsePrefix("198.51.100.9/32")}, TrustedProxies: []netip.Prefix{netip.MustParsePrefix("10.0.0.0/8")}, Sites: []string{site}}); err != nil {
+	if err := f.Reconfigure(Config{MetricsFrom: []netip.Prefix{netip.MustParsePrefix("198.51.100.9/32")}, TrustedProxies: []netip.Prefix{netip.MustParsePrefix("10.0.0.0/8")}, Sites: []string{site}}); err != nil {
 		t.Fatal(err)
 	}
 
@@ -84,7 +84,7 @@ func TestConfigReload(t *testing.T) {
 	if send(f, r).StatusCode != http.StatusOK {
 		t.Error("who has been added may not read the metrics")
 	}
-	if err := f.SetNodes(nodes, Shared{}); err != nil || !f.OriginAllowed(r, site) {
+	if err := f.SetNodes(nodes, SharedURLs{}); err != nil || !f.OriginAllowed(r, site) {
 		t.Errorf("another list of nodes forgets the sites; %v", err)
 	}
 }

@@ -37,7 +37,7 @@ func TestPortProxyIsSharedAndReported(t *testing.T) {
 	}
 
 	cfg.CampusNetworks = []netip.Prefix{netip.MustParsePrefix("172.17.0.1/32")}
-	if err := s.Change(cfg); err != nil {
+	if err := s.Reconfigure(cfg); err != nil {
 		t.Fatal(err)
 	}
 	if addr, reported := s.PortProxy(); reported {

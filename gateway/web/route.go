@@ -21,20 +21,20 @@ type Route struct {
 	Authenticated bool
 }
 
-// Public returns a route that anonymous clients can reach.
-func Public(pattern string, body BodyLimit, rate *limit.Buckets, h http.HandlerFunc) Route {
+// PublicRoute returns a route that anonymous clients can reach.
+func PublicRoute(pattern string, body BodyLimit, rate *limit.Buckets, h http.HandlerFunc) Route {
 	return Route{Pattern: pattern, Body: body, Rate: rate, Handler: h}
 }
 
-// HighRate returns a rate limit for cheap requests, and for handlers that have stricter limits of
+// HighRateLimit returns a rate limit for cheap requests, and for handlers that have stricter limits of
 // their own. It leaves room for a campus behind one IP address, even if that is not configured.
-func HighRate() *limit.Buckets { return limit.NewBuckets(time.Second/2000, 10_000) }
+func HighRateLimit() *limit.Buckets { return limit.NewBuckets(time.Second/2000, 10_000) }
 
-// PageRate returns a rate limit for requests that render a page or transfer a file.
-func PageRate() *limit.Buckets { return limit.NewBuckets(time.Second/100, 1000) }
+// PageRateLimit returns a rate limit for requests that render a page or transfer a file.
+func PageRateLimit() *limit.Buckets { return limit.NewBuckets(time.Second/100, 1000) }
 
-// LowRate returns a rate limit for requests that are expensive or rare.
-func LowRate() *limit.Buckets { return limit.NewBuckets(time.Second, 60) }
+// LowRateLimit returns a rate limit for requests that are expensive or rare.
+func LowRateLimit() *limit.Buckets { return limit.NewBuckets(time.Second, 60) }
 
 // Mux routes the requests for one host name.
 type Mux struct {

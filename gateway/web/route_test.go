@@ -15,7 +15,7 @@ import (
 )
 
 func mount(m *Mux, pattern string, h http.HandlerFunc) {
-	m.Mount(Public(pattern, SmallBody, HighRate(), h))
+	m.Mount(PublicRoute(pattern, SmallBody, HighRateLimit(), h))
 }
 
 func TestMountRequiresLimits(t *testing.T) {
@@ -25,9 +25,9 @@ func TestMountRequiresLimits(t *testing.T) {
 		want  any
 	}{
 		{"neither", Route{}, "web: route /x has no body limit"},
-		{"rate only", Route{Rate: LowRate()}, "web: route /x has no body limit"},
+		{"rate only", Route{Rate: LowRateLimit()}, "web: route /x has no body limit"},
 		{"body only", Route{Body: SmallBody}, "web: route /x has no rate limit"},
-		{"both", Route{Body: SmallBody, Rate: LowRate()}, nil},
+		{"both", Route{Body: SmallBody, Rate: LowRateLimit()}, nil},
 		{"authenticated", Route{Body: SmallBody, Authenticated: true}, nil},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
@@ -50,7 +50,7 @@ func TestRouteRateIsPerNetwork(t *testing.T) {
 	})
 	served := 0
 	count := func(http.ResponseWriter, *http.Request) { served++ }
-	s.Patron().Mount(Public("/x", SmallBody, limit.NewBuckets(time.Hour, 2), count))
+	s.Patron().Mount(PublicRoute("/x", SmallBody, limit.NewBuckets(time.Hour, 2), count))
 
 	for _, tt := range []struct {
 		addr string

@@ -19,10 +19,10 @@ const (
 	shutdownTimeout = 5 * time.Second // for requests in progress when the node stops
 )
 
-// Hold registers a long-lived response, such as an event stream, long poll or WebSocket, and lifts
+// RegisterLongLived registers a long-lived response, such as an event stream, long poll or WebSocket, and lifts
 // its deadlines. ctx is cancelled with its parent or when the server stops. The caller must call
 // release, since shutdown waits for it. ok is false if the server is already stopping.
-func (s *Server) Hold(parent context.Context, w http.ResponseWriter) (ctx context.Context, release func(), ok bool) {
+func (s *Server) RegisterLongLived(parent context.Context, w http.ResponseWriter) (ctx context.Context, release func(), ok bool) {
 	s.holdMu.Lock()
 	defer s.holdMu.Unlock()
 

@@ -88,7 +88,7 @@ func TestStop(t *testing.T) {
 	})
 
 	mount(f.Patron(), "/api/v1/stream", func(w http.ResponseWriter, r *http.Request) {
-		ctx, release, ok := f.Hold(r.Context(), w)
+		ctx, release, ok := f.RegisterLongLived(r.Context(), w)
 		if !ok {
 			t.Error("no stream while the server runs")
 			return
@@ -124,7 +124,7 @@ func TestStop(t *testing.T) {
 	if line, err := stream.ReadString('\n'); err != nil || line != "bye\n" {
 		t.Errorf("the stream: %q %v", line, err)
 	}
-	if _, _, ok := f.Hold(t.Context(), nil); ok {
+	if _, _, ok := f.RegisterLongLived(t.Context(), nil); ok {
 		t.Error("a new stream while the server stops")
 	}
 

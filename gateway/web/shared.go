@@ -8,24 +8,24 @@ import (
 	"slices"
 )
 
-// Shared holds the cluster-wide base URLs, which may reach any node. They have no trailing slash.
+// SharedURLs holds the cluster-wide base URLs, which may reach any node. They have no trailing slash.
 // The zero value means that none are configured.
-type Shared struct{ Patrons, Staff, Files string }
+type SharedURLs struct{ Patrons, Staff, Files string }
 
-// Shared returns the cluster-wide base URLs.
-func (s *Server) Shared() Shared { return s.env.Load().cfg.shared }
+// SharedURLs returns the cluster-wide base URLs.
+func (s *Server) SharedURLs() SharedURLs { return s.env.Load().cfg.shared }
 
 // PatronURL returns the base URL for patron links: the shared URL if there is one, or else nodeURL.
-func (s *Server) PatronURL(nodeURL string) string { return cmp.Or(s.Shared().Patrons, nodeURL) }
+func (s *Server) PatronURL(nodeURL string) string { return cmp.Or(s.SharedURLs().Patrons, nodeURL) }
 
 // StaffURL is PatronURL for the staff pages.
-func (s *Server) StaffURL(nodeURL string) string { return cmp.Or(s.Shared().Staff, nodeURL) }
+func (s *Server) StaffURL(nodeURL string) string { return cmp.Or(s.SharedURLs().Staff, nodeURL) }
 
 // FilesURL is PatronURL for files.
-func (s *Server) FilesURL(nodeURL string) string { return cmp.Or(s.Shared().Files, nodeURL) }
+func (s *Server) FilesURL(nodeURL string) string { return cmp.Or(s.SharedURLs().Files, nodeURL) }
 
 // addHosts adds the host names to a table. Names that are already in it keep their kind.
-func (x Shared) addHosts(table map[string]hostKind) {
+func (x SharedURLs) addHosts(table map[string]hostKind) {
 	for _, h := range []struct {
 		kind hostKind
 		base string

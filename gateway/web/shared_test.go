@@ -23,7 +23,7 @@ func TestSharedAddress(t *testing.T) {
 	}
 
 	nodes := append([]string{address}, f.Nodes()...)
-	if err := f.SetNodes(nodes, Shared{Patrons: address, Staff: "https://staff.library.example", Files: "https://files.desk.example"}); err != nil {
+	if err := f.SetNodes(nodes, SharedURLs{Patrons: address, Staff: "https://staff.library.example", Files: "https://files.desk.example"}); err != nil {
 		t.Fatal(err)
 	}
 
@@ -47,7 +47,7 @@ func TestSharedAddress(t *testing.T) {
 	if got.StatusCode != http.StatusOK || !strings.Contains(got.Header.Get("Content-Security-Policy"), "wss://chat.library.example") {
 		t.Errorf("a page from the address gets %d, %s", got.StatusCode, got.Header.Get("Content-Security-Policy"))
 	}
-	if err := f.SetNodes(nodes[1:], Shared{}); err != nil || status("chat.library.example") != http.StatusMisdirectedRequest {
+	if err := f.SetNodes(nodes[1:], SharedURLs{}); err != nil || status("chat.library.example") != http.StatusMisdirectedRequest {
 		t.Errorf("the address is gone, and still answered; %v", err)
 	}
 }

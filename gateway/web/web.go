@@ -5,7 +5,7 @@
 // handlers on it:
 //
 //	srv, err := web.New(cfg)
-//	srv.Patron().Mount(web.Public("GET /faq", web.SmallBody, web.PageRate(), h))
+//	srv.Patron().Mount(web.PublicRoute("GET /faq", web.SmallBody, web.PageRateLimit(), h))
 //	err = srv.Run(ctx, listener)
 //
 // From the outside in, the middleware logs and counts the request (route, status and duration, but
@@ -64,8 +64,8 @@ type Config struct {
 	MetricsFrom    []netip.Prefix // who may read /metrics; empty means loopback
 	MetricsOn      net.Listener   // optional dedicated listener for /metrics; also pass it to Run
 
-	shared  Shared   // see SetNodes
-	aliases []string // see SetAliases
+	shared  SharedURLs // see SetNodes
+	aliases []string   // see SetAliases
 
 	MaxBody int64 // bytes; 0 means MaxBody
 
@@ -148,7 +148,7 @@ func (s *Server) Nodes() []string { return s.env.Load().cfg.Nodes }
 
 // SetNodes replaces the node URLs and the shared URLs. Pages that are already open keep the old
 // ones until they start a chat.
-func (s *Server) SetNodes(nodes []string, shared Shared) error {
+func (s *Server) SetNodes(nodes []string, shared SharedURLs) error {
 	s.envMu.Lock()
 	defer s.envMu.Unlock()
 	cfg := s.env.Load().cfg
@@ -157,9 +157,9 @@ func (s *Server) SetNodes(nodes []string, shared Shared) error {
 	return s.setEnvironment(cfg)
 }
 
-// Change applies the reloadable settings: Sites, TrustedProxies, CampusNetworks, CampusLimits and,
+// Reconfigure applies the reloadable settings: Sites, TrustedProxies, CampusNetworks, CampusLimits and,
 // unless it is empty, MetricsFrom.
-func (s *Server) Change(to Config) error {
+func (s *Server) Reconfigure(to Config) error {
 	s.envMu.Lock()
 	defer s.envMu.Unlock()
 
@@ -225,24 +225,24 @@ func (s *Server) routes() {
 	assets := s.pages.Assets().ServeHTTP
 
 	s.Patron().Mount(
-		Public("GET /assets/", SmallBody, HighRate(), assets),
-		Public("GET /widget.js", SmallBody, HighRate(), s.embedScript),
-		Public("GET /panel.js", SmallBody, HighRate(), assets),
-		Public("GET /invite.js", SmallBody, HighRate(), assets),
-		Public("GET /inline.js", SmallBody, HighRate(), s.embedScript),
-		Public("GET /faq.js", SmallBody, HighRate(), s.embedScript),
-		Public("/api/", SmallBody, PageRate(), s.noRoute),
-		Public("/", SmallBody, PageRate(), s.noRoute),
+		PublicRoute("GET /assets/", SmallBody, HighRateLimit(), assets),
+		PublicRoute("GET /widget.js", SmallBody, HighRateLimit(), s.embedScript),
+		PublicRoute("GET /panel.js", SmallBody, HighRateLimit(), assets),
+		PublicRoute("GET /invite.js", SmallBody, HighRateLimit(), assets),
+		PublicRoute("GET /inline.js", SmallBody, HighRateLimit(), s.embedScript),
+		PublicRoute("GET /faq.js", SmallBody, HighRateLimit(), s.embedScript),
+		PublicRoute("/api/", SmallBody, PageRateLimit(), s.noRoute),
+		PublicRoute("/", SmallBody, PageRateLimit(), s.noRoute),
 	)
 	s.Staff().Mount(
-		Public("GET /assets/", SmallBody, HighRate(), assets),
-		Public("GET /manifest.webmanifest", SmallBody, HighRate(), assets),
-		Public("GET /icon.svg", SmallBody, HighRate(), assets),
-		Public("GET /icon.png", SmallBody, HighRate(), assets),
-		Public("GET /pushworker.js", SmallBody, HighRate(), assets),
+		PublicRoute("GET /assets/", SmallBody, HighRateLimit(), assets),
+		PublicRoute("GET /manifest.webmanifest", SmallBody, HighRateLimit(), assets),
+		PublicRoute("GET /icon.svg", SmallBody, HighRateLimit(), assets),
+		PublicRoute("GET /icon.png", SmallBody, HighRateLimit(), assets),
+		PublicRoute("GET /pushworker.js", SmallBody, HighRateLimit(), assets),
 	)
 	s.Files().Mount(
-		Public("GET /assets/", SmallBody, HighRate(), assets),
-		Public("/", SmallBody, PageRate(), s.noRoute),
+		PublicRoute("GET /assets/", SmallBody, HighRateLimit(), assets),
+		PublicRoute("/", SmallBody, PageRateLimit(), s.noRoute),
 	)
 }

@@ -47,8 +47,8 @@ func (n *Node) build() (err error) {
 	}
 
 	n.web.Patron().Mount(
-		web.Public("POST /sms/{number}", smsBody, web.PageRate(), n.mail.SMS().ServeHTTP),
-		web.Public("GET /sms/{number}", smsBody, web.PageRate(), n.mail.SMS().ServeHTTP), // Kannel's delivery reports
+		web.PublicRoute("POST /sms/{number}", smsBody, web.PageRateLimit(), n.mail.SMS().ServeHTTP),
+		web.PublicRoute("GET /sms/{number}", smsBody, web.PageRateLimit(), n.mail.SMS().ServeHTTP), // Kannel's delivery reports
 	)
 	if err := n.buildChat(); err != nil {
 		return err
@@ -204,7 +204,7 @@ func (n *Node) buildMonitor(metrics *prometheus.Registry) {
 	n.monitor.RegisterMetrics(metrics, func() map[string]int {
 		return map[string]int{
 			"xmpp":   len(n.router.Live()),
-			"web":    len(n.pages.Live()),
+			"web":    len(n.pages.LiveSessions()),
 			"patron": len(n.widget.Attached()),
 		}
 	})

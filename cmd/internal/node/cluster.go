@@ -175,7 +175,7 @@ func (n *Node) receiveHint(from string, h wire.Hint) {
 	case xmpplink.HintKind:
 		n.link.ReceiveStatus(h.Data)
 	default:
-		n.hub.Receive(h, n.pages.Read)
+		n.hub.Receive(h, n.pages.ApplyReadMarker)
 	}
 }
 
@@ -206,7 +206,7 @@ func (n *Node) live() (sessions []string, chats []uint64) {
 	if !n.isBuilt() {
 		return nil, nil
 	}
-	return append(n.router.Live(), n.pages.Live()...), n.widget.Attached()
+	return append(n.router.Live(), n.pages.LiveSessions()...), n.widget.Attached()
 }
 
 // answerStanza passes an IQ from another node to the XMPP router.

@@ -195,7 +195,7 @@ func (n *Node) reload(ctx context.Context, cfg config.Config) (adminapi.Reloaded
 	alerts, errAlerts := cfg.AlarmTargets()
 	err := errors.Join(
 		errAlerts,
-		n.web.Change(n.sites.WebConfig(cfg.HTTP, n.web.Sites())),
+		n.web.Reconfigure(n.sites.WebConfig(cfg.HTTP, n.web.Sites())),
 		n.sso.Reload(cfg),
 		n.reloadMail(ctx, cfg),
 	)

@@ -273,7 +273,7 @@ func (n *Node) disableIdleAccounts(ctx context.Context) error {
 	i := &signon.IdleDisabler{
 		Provider:  n.sso.OIDC,
 		Directory: n.sso.LDAPIssuer,
-		Warn:      n.pages.WarnOfIdle,
+		Warn:      n.pages.WarnIdleAccount,
 		Store:     n.store,
 		Node:      n.cfg.Cluster.ID,
 		Log:       n.log,

@@ -75,7 +75,7 @@ func TestDocumentedLDAPConfig(t *testing.T) {
 			t.Fatal(err)
 		}
 		status("their username or email address is already taken: rosa.")
-		signIn("rosa", auth.ErrTaken)
+		signIn("rosa", auth.ErrUsernameConflict)
 		var outcome string
 		if err := ctl.Call(ctx, cfg.Desk.Dir, "staff decide", adminapi.UsernameConflictArgs{Account: "Rosa", Same: true}, &outcome); err != nil || !strings.Contains(outcome, "is now linked to the account rosa") {
 			t.Errorf("confirmed: %q, %v", outcome, err)
@@ -87,14 +87,14 @@ func TestDocumentedLDAPConfig(t *testing.T) {
 			t.Fatal(err)
 		}
 		status("ldap.password_file can’t be read")
-		signIn("maya", auth.ErrNoAnswer)
+		signIn("maya", auth.ErrDirectoryUnavailable)
 		nodetest.WriteFile(t, secret, []byte("an old one"))
 		status("rejected the desk’s bind credentials")
-		signIn("maya", auth.ErrNoAnswer)
+		signIn("maya", auth.ErrDirectoryUnavailable)
 		nodetest.WriteFile(t, secret, []byte("the desk's"))
 		status("")
 		d.Stop()
-		signIn("maya", auth.ErrNoAnswer)
+		signIn("maya", auth.ErrDirectoryUnavailable)
 		status("the server isn’t responding (connect to the directory")
 	})
 }

@@ -35,20 +35,20 @@ func (g *LDAPAuthenticator) SignIn(ctx context.Context, username, password, owne
 		return "", err
 	}
 	if err != nil {
-		return "", fmt.Errorf("%w: %w", auth.ErrNoAnswer, err)
+		return "", fmt.Errorf("%w: %w", auth.ErrDirectoryUnavailable, err)
 	}
 
 	x := g.Rules().SignIn(directory.Issuer(), p)
 	if owner == "" {
 		name, err = g.identities().Admit(ctx, x)
 	} else {
-		err = g.identities().Join(ctx, x, owner)
+		err = g.identities().Link(ctx, x, owner)
 		if err == nil {
 			name = owner
 		}
 	}
 
-	if e := auth.Refused(err); e != nil {
+	if e := auth.AsRefusal(err); e != nil {
 		g.Log.Info("LDAP user denied access", "err", e)
 	}
 	if err := Report(ctx, g.Store, g.Node, directory.Issuer(), name, p); err != nil {
@@ -57,8 +57,8 @@ func (g *LDAPAuthenticator) SignIn(ctx context.Context, username, password, owne
 	return name, err
 }
 
-// Opens reports whether the account is linked to an LDAP user, with no unresolved username
+// IsLinkedAccount reports whether the account is linked to an LDAP user, with no unresolved username
 // conflict.
-func (g *LDAPAuthenticator) Opens(ctx context.Context, name string) (bool, error) {
-	return g.identities().Joined(ctx, g.Directory().Issuer(), name)
+func (g *LDAPAuthenticator) IsLinkedAccount(ctx context.Context, name string) (bool, error) {
+	return g.identities().IsLinked(ctx, g.Directory().Issuer(), name)
 }

@@ -95,9 +95,9 @@ type CredentialPrompt uint8
 
 // The values of CredentialPrompt.
 const (
-	AskedUnknown CredentialPrompt = iota // the ID token has no auth_time
-	AskedNow                             // for this sign-in
-	AskedEarlier                         // an existing provider session was reused
+	PromptUnknown   CredentialPrompt = iota // the ID token has no auth_time
+	PromptedNow                             // for this sign-in
+	PromptedEarlier                         // an existing provider session was reused
 )
 
 // authFreshness compares an ID token's auth_time with its iat. Both use the provider's clock; the
@@ -105,11 +105,11 @@ const (
 func authFreshness(id *oidc.IDToken, claims map[string]any) CredentialPrompt {
 	switch at, _ := claims["auth_time"].(float64); {
 	case at <= 0:
-		return AskedUnknown
+		return PromptUnknown
 	case id.IssuedAt.Sub(time.Unix(int64(at), 0)) > 3*time.Minute:
-		return AskedEarlier
+		return PromptedEarlier
 	}
-	return AskedNow
+	return PromptedNow
 }
 
 const googleIssuer = "https://accounts.google.com"

@@ -14,7 +14,7 @@ import (
 // TestAuthFreshness: a provider that lets somebody through on an earlier sign-in hasn't asked them.
 func TestAuthFreshness(t *testing.T) {
 	id := &oidc.IDToken{IssuedAt: time.Unix(10_000, 0)}
-	for at, want := range map[any]CredentialPrompt{nil: AskedUnknown, "now": AskedUnknown, 9_990.0: AskedNow, 10_001.0: AskedNow, 9_000.0: AskedEarlier} {
+	for at, want := range map[any]CredentialPrompt{nil: PromptUnknown, "now": PromptUnknown, 9_990.0: PromptedNow, 10_001.0: PromptedNow, 9_000.0: PromptedEarlier} {
 		if got := authFreshness(id, map[string]any{"auth_time": at}); got != want {
 			t.Errorf("auth_time %v: %d, want %d", at, got, want)
 		}

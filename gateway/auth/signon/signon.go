@@ -86,8 +86,8 @@ func (r Rules) SignIn(issuer string, p Person) *desk.AdmitIdentity {
 	return x
 }
 
-// Gives returns the role and departments that membership of group grants, if any.
-func (r Rules) Gives(group string) (role desk.Role, departments []string) {
+// GrantsOfGroup returns the role and departments that membership of group grants, if any.
+func (r Rules) GrantsOfGroup(group string) (role desk.Role, departments []string) {
 	x := r.Admit("", Person{Groups: []string{group}})
 	return r.role([]string{group}), x.Departments
 }

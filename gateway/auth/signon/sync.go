@@ -177,9 +177,9 @@ func (s *Sync) admit(ctx context.Context, x *desk.AdmitIdentity) error {
 	}
 
 	switch {
-	case errors.Is(err, auth.ErrTaken):
+	case errors.Is(err, auth.ErrUsernameConflict):
 		s.Log.Info("username conflict: LDAP user not linked to the existing account", "staff", x.Account)
-	case auth.Refused(err) != nil:
+	case auth.AsRefusal(err) != nil:
 		s.Log.Warn("LDAP user denied access", "staff", x.Account, "err", err)
 	case err != nil:
 		return fmt.Errorf("sync %s: %w", x.Account, err)

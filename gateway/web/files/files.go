@@ -39,8 +39,8 @@ func New(cfg Config, server *web.Server, store desk.Store, blobs desk.Blobs) *Se
 	s := &Service{cfg: cfg, server: server, store: store, blobs: blobs, uploads: limit.NewSlots(maxConcurrentUploads)}
 	serve := server.Handle("failed to send file", s.writeFile)
 	server.Files().Mount(
-		web.Public("GET /f/{id}", web.SmallBody, web.PageRate(), serve),
-		web.Public("GET /f/{id}/{name...}", web.SmallBody, web.PageRate(), serve),
+		web.PublicRoute("GET /f/{id}", web.SmallBody, web.PageRateLimit(), serve),
+		web.PublicRoute("GET /f/{id}/{name...}", web.SmallBody, web.PageRateLimit(), serve),
 	)
 	return s
 }

@@ -47,9 +47,9 @@ func (u Upload) Command(chat uint64) *desk.PostFile {
 	}
 }
 
-// Keep returns the command that stores the file as a pending attachment. A retry with the same
+// AttachmentCommand returns the command that stores the file as a pending attachment. A retry with the same
 // upload ID in the same session yields the same file ID.
-func (u Upload) Keep(session string) *desk.AddFile {
+func (u Upload) AttachmentCommand(session string) *desk.AddFile {
 	id := rand.Text()
 	if u.ID != "" {
 		sum := sha256.Sum256([]byte(session + "\x00" + u.ID))

@@ -28,7 +28,7 @@ func (p *Pages) mount() {
 		p.service.Mount(rt.Method, rt.Path, rt.MinRole, body, nil, rt.Handle)
 	}
 
-	p.service.Mount("", "/", anybody, web.SmallBody, web.PageRate(), notFound)
+	p.service.Mount("", "/", anybody, web.SmallBody, web.PageRateLimit(), notFound)
 }
 
 // uploadLimits returns the body limits of the paths to which staff post files.

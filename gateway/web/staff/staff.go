@@ -133,20 +133,22 @@ func New(cfg session.Config, deps Deps) (*Pages, error) {
 // when all its goroutines have ended.
 func (p *Pages) Run(ctx context.Context) error {
 	var mailer sync.WaitGroup
-	mailer.Go(func() { p.account.MailOwners(ctx) })
+	mailer.Go(func() { p.account.RunAccountMail(ctx) })
 	p.board.Run(ctx)
 	mailer.Wait()
 	return nil
 }
 
-// Live returns the IDs of this node's board sessions, including those still being opened.
-func (p *Pages) Live() []string { return p.board.Live() }
+// LiveSessions returns the IDs of this node's board sessions, including those still being opened.
+func (p *Pages) LiveSessions() []string { return p.board.LiveSessions() }
 
-// Read applies a read marker received from another node.
-func (p *Pages) Read(account string, chat, seq uint64) { p.board.Read(account, chat, seq) }
+// ApplyReadMarker applies a read marker received from another node.
+func (p *Pages) ApplyReadMarker(account string, chat, seq uint64) {
+	p.board.ApplyReadMarker(account, chat, seq)
+}
 
-// WarnOfIdle sends a one-time warning that an account will be disabled because its owner has not
+// WarnIdleAccount sends a one-time warning that an account will be disabled because its owner has not
 // signed in through OIDC recently.
-func (p *Pages) WarnOfIdle(ctx context.Context, who desk.SoonIdleAccount) error {
-	return p.account.WarnOfIdle(ctx, who)
+func (p *Pages) WarnIdleAccount(ctx context.Context, who desk.SoonIdleAccount) error {
+	return p.account.WarnIdleAccount(ctx, who)
 }

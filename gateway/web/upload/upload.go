@@ -74,12 +74,12 @@ func New(cfg Config, server *web.Server, fileService *files.Service, store desk.
 	const failed = "upload failed"
 	rawFile := web.UploadBody(desk.MaxFile, desk.MaxFile)
 	server.Files().Mount(
-		web.Public("PUT /u/{slot}", rawFile, web.PageRate(), server.Handle(failed, s.put)),
-		web.Public("OPTIONS /u/{slot}", web.SmallBody, web.PageRate(), preflight),
+		web.PublicRoute("PUT /u/{slot}", rawFile, web.PageRateLimit(), server.Handle(failed, s.put)),
+		web.PublicRoute("OPTIONS /u/{slot}", web.SmallBody, web.PageRateLimit(), preflight),
 	)
 	server.Staff().Mount(
-		web.Public("GET /upload/{page}", web.SmallBody, web.PageRate(), server.Handle(failed, s.uploadPage)),
-		web.Public("POST /upload/{page}", files.Body, web.PageRate(), server.Handle(failed, s.postFile)),
+		web.PublicRoute("GET /upload/{page}", web.SmallBody, web.PageRateLimit(), server.Handle(failed, s.uploadPage)),
+		web.PublicRoute("POST /upload/{page}", files.Body, web.PageRateLimit(), server.Handle(failed, s.postFile)),
 	)
 	return s, nil
 }
@@ -121,15 +121,15 @@ func (s *Service) base() string {
 
 // Upload implements console.Files.
 func (s *Service) Upload(account, rawURL string) (id string, ok bool) {
-	if !s.Known(rawURL) {
+	if !s.IsOwnURL(rawURL) {
 		return "", false
 	}
 	id, _ = web.FileID(rawURL)
 	return id, ownsFile(s.key, account, id)
 }
 
-// Known reports whether rawURL is a download URL on any of this desk's nodes.
-func (s *Service) Known(rawURL string) bool {
+// IsOwnURL reports whether rawURL is a download URL on any of this desk's nodes.
+func (s *Service) IsOwnURL(rawURL string) bool {
 	if !strings.HasPrefix(rawURL, "http") || strings.ContainsAny(rawURL, " \t\r\n") {
 		return false
 	}

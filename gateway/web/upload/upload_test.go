@@ -223,8 +223,8 @@ func TestFileURLs(t *testing.T) {
 		"https://files.desk.example/f/%zz":                                       false,
 		"":                                                                       false,
 	} {
-		if got := h.services[1].Known(address); got != want {
-			t.Errorf("Known(%q) = %t, want %t", address, got, want)
+		if got := h.services[1].IsOwnURL(address); got != want {
+			t.Errorf("IsOwnURL(%q) = %t, want %t", address, got, want)
 		}
 	}
 }

@@ -263,7 +263,7 @@ func TestBrowserFailsOverToNodeAddedLater(t *testing.T) {
 	b.until(`d.activeElement === $("#question")`)
 
 	for _, service := range h.services {
-		if err := service.server.SetNodes(h.urls, web.Shared{}); err != nil {
+		if err := service.server.SetNodes(h.urls, web.SharedURLs{}); err != nil {
 			t.Fatal(err)
 		}
 	}

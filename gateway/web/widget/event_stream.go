@@ -49,7 +49,7 @@ func (s *Service) events(w http.ResponseWriter, r *http.Request, p patron) error
 	return s.poll(ctx, w, p, after, min(time.Duration(min(wait, 3600))*time.Second, maxWait))
 }
 
-// hold is web.Server.Hold within the network's limit on sockets, streams and long polls.
+// hold is web.Server.RegisterLongLived within the network's limit on sockets, streams and long polls.
 func (s *Service) hold(
 	parent context.Context, w http.ResponseWriter, r *http.Request,
 ) (ctx context.Context, release func(), err error) {
@@ -59,7 +59,7 @@ func (s *Service) hold(
 		return nil, nil, web.Throttled(30*time.Second, "Too many connections are open from this network.")
 	}
 
-	ctx, done, ok := s.server.Hold(parent, w)
+	ctx, done, ok := s.server.RegisterLongLived(parent, w)
 	if !ok {
 		releaseSlot()
 		return nil, nil, &desk.Error{Code: desk.Stopping}

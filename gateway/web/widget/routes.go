@@ -39,34 +39,34 @@ func (s *Service) mount() {
 
 	mux := s.server.Patron()
 	for _, rt := range s.apiRoutes() {
-		mux.Mount(web.Public(apiPath+rt.path, rt.body, rt.rate, s.serve(rt.methods)))
+		mux.Mount(web.PublicRoute(apiPath+rt.path, rt.body, rt.rate, s.serve(rt.methods)))
 	}
 	for _, rt := range s.pageRoutes() {
-		mux.Mount(web.Public(rt.path, rt.body, rt.rate, s.serve(rt.methods)))
+		mux.Mount(web.PublicRoute(rt.path, rt.body, rt.rate, s.serve(rt.methods)))
 	}
 }
 
 // pageRoutes returns the routes outside the API.
 func (s *Service) pageRoutes() []route {
 	return []route{
-		{"/{$}", web.SmallBody, web.PageRate(), methods{get: withGzip(s.home)}},
-		{"/chat", web.SmallBody, web.PageRate(), methods{get: withGzip(s.chatPage)}},
-		{"/chat/{$}", web.SmallBody, web.PageRate(), methods{get: withGzip(s.chatPage)}},
-		{"/chat/{department}", web.SmallBody, web.PageRate(), methods{get: withGzip(s.chatPage), post: s.askPage}},
-		{formPath + "{department}", siteFormBody, web.PageRate(), methods{get: withGzip(s.formPage), post: s.siteForm}},
+		{"/{$}", web.SmallBody, web.PageRateLimit(), methods{get: withGzip(s.home)}},
+		{"/chat", web.SmallBody, web.PageRateLimit(), methods{get: withGzip(s.chatPage)}},
+		{"/chat/{$}", web.SmallBody, web.PageRateLimit(), methods{get: withGzip(s.chatPage)}},
+		{"/chat/{department}", web.SmallBody, web.PageRateLimit(), methods{get: withGzip(s.chatPage), post: s.askPage}},
+		{formPath + "{department}", siteFormBody, web.PageRateLimit(), methods{get: withGzip(s.formPage), post: s.siteForm}},
 		{handoverPath, web.SmallBody, s.callRate, methods{post: sameOrigin(s.redeemHandover)}},
 		{handoverPath + "/{chat}", web.SmallBody, s.callRate, methods{post: sameOrigin(s.withChatAuth(s.offerHandover))}},
 		{handoverPath + "/{chat}/clear", web.SmallBody, s.callRate, methods{post: sameOrigin(s.withChatAuth(s.clearChat))}},
-		{"/privacy", web.SmallBody, web.PageRate(), methods{get: withGzip(s.privacyPage)}},
-		{"/faq", web.SmallBody, web.PageRate(), methods{get: withGzip(s.orMissingFAQ(s.faqsPage))}},
-		{"/faq/{slug}", web.SmallBody, web.PageRate(), methods{get: withGzip(s.orMissingFAQ(s.faqPage)), post: s.votePage}},
-		{"/faq/{$}", web.SmallBody, web.PageRate(), methods{get: dropTrailingSlash}},
-		{"/faq/{slug}/{$}", web.SmallBody, web.PageRate(), methods{get: dropTrailingSlash}},
-		{sitemapPath, web.SmallBody, web.PageRate(), methods{get: withGzip(s.sitemap)}},
-		{"/robots.txt", web.SmallBody, web.PageRate(), methods{get: s.robots}},
-		{transcriptPath + "{pass}", web.SmallBody, web.LowRate(), methods{get: s.transcriptPage}},
-		{ui.BrandPath + "{file}", web.SmallBody, web.HighRate(), methods{get: s.brandStyle}},
-		{ui.BrandPath + "{department}/{hash}", web.SmallBody, web.HighRate(), methods{get: s.logo}},
+		{"/privacy", web.SmallBody, web.PageRateLimit(), methods{get: withGzip(s.privacyPage)}},
+		{"/faq", web.SmallBody, web.PageRateLimit(), methods{get: withGzip(s.orMissingFAQ(s.faqsPage))}},
+		{"/faq/{slug}", web.SmallBody, web.PageRateLimit(), methods{get: withGzip(s.orMissingFAQ(s.faqPage)), post: s.votePage}},
+		{"/faq/{$}", web.SmallBody, web.PageRateLimit(), methods{get: dropTrailingSlash}},
+		{"/faq/{slug}/{$}", web.SmallBody, web.PageRateLimit(), methods{get: dropTrailingSlash}},
+		{sitemapPath, web.SmallBody, web.PageRateLimit(), methods{get: withGzip(s.sitemap)}},
+		{"/robots.txt", web.SmallBody, web.PageRateLimit(), methods{get: s.robots}},
+		{transcriptPath + "{pass}", web.SmallBody, web.LowRateLimit(), methods{get: s.transcriptPage}},
+		{ui.BrandPath + "{file}", web.SmallBody, web.HighRateLimit(), methods{get: s.brandStyle}},
+		{ui.BrandPath + "{department}/{hash}", web.SmallBody, web.HighRateLimit(), methods{get: s.logo}},
 	}
 }
 
@@ -76,9 +76,9 @@ const apiPath = "/api/v1"
 // apiRoutes returns the routes of API v1. A test checks them against docs/openapi.json.
 func (s *Service) apiRoutes() []route {
 	return []route{
-		{"/departments", web.SmallBody, web.HighRate(), methods{get: withGzip(s.departments)}},
-		{"/departments/{file}", web.SmallBody, web.HighRate(), methods{get: s.departmentFile}},
-		{"/invitation", web.SmallBody, web.HighRate(), methods{get: s.invitation}},
+		{"/departments", web.SmallBody, web.HighRateLimit(), methods{get: withGzip(s.departments)}},
+		{"/departments/{file}", web.SmallBody, web.HighRateLimit(), methods{get: s.departmentFile}},
+		{"/invitation", web.SmallBody, web.HighRateLimit(), methods{get: s.invitation}},
 		{"/chats", web.SmallBody, s.callRate, methods{post: s.openChat}},
 		{"/chats/{chat}", web.SmallBody, s.callRate, methods{get: s.withChatAuth(s.getChat)}},
 		{"/chats/{chat}/events", web.SmallBody, s.callRate, methods{get: s.withChatAuth(s.events)}},
@@ -91,14 +91,14 @@ func (s *Service) apiRoutes() []route {
 		{"/chats/{chat}/files", files.Body, s.callRate, methods{post: s.withChatAuth(s.postFile)}},
 		{"/chats/{chat}/here", web.SmallBody, s.callRate, methods{post: s.withChatAuth(jsonAction(s.postHere))}},
 		{"/chats/{chat}/rating", web.SmallBody, s.callRate, methods{post: s.withChatAuth(jsonAction(s.postRating))}},
-		{"/chats/{chat}/transcript", web.SmallBody, web.LowRate(), methods{
+		{"/chats/{chat}/transcript", web.SmallBody, web.LowRateLimit(), methods{
 			get:  s.withChatAuth(s.transcript),
 			post: s.withChatAuth(jsonAction(s.mailTranscript)),
 		}},
-		{"/questions", web.SmallBody, web.PageRate(), methods{post: s.postQuestion}},
-		{"/faq-entries", web.SmallBody, web.LowRate(), methods{get: withGzip(s.listFAQEntries)}},
-		{"/faqs", web.SmallBody, web.PageRate(), methods{get: withGzip(s.getFAQs), post: withGzip(s.postFAQs)}},
-		{"/faqs/{slug}/vote", web.SmallBody, web.LowRate(), methods{post: s.postVote}},
+		{"/questions", web.SmallBody, web.PageRateLimit(), methods{post: s.postQuestion}},
+		{"/faq-entries", web.SmallBody, web.LowRateLimit(), methods{get: withGzip(s.listFAQEntries)}},
+		{"/faqs", web.SmallBody, web.PageRateLimit(), methods{get: withGzip(s.getFAQs), post: withGzip(s.postFAQs)}},
+		{"/faqs/{slug}/vote", web.SmallBody, web.LowRateLimit(), methods{post: s.postVote}},
 	}
 }
 

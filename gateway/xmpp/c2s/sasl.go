@@ -83,7 +83,7 @@ func (st *xmlStream) saslError(err error) error {
 	if f.Err != nil {
 		st.srv.log.Warn("xmpp sign-in not possible", "err", f.Err)
 	}
-	if errors.Is(err, auth.ErrNoAnswer) { // clients stop reconnecting after any SASL failure, even a temporary one
+	if errors.Is(err, auth.ErrDirectoryUnavailable) { // clients stop reconnecting after any SASL failure, even a temporary one
 		return withText(stream.InternalServerError, "the directory is unavailable; try again later")
 	}
 	return st.saslFailed(f.Condition)

@@ -19,11 +19,11 @@ func (d failingDirectory) SignIn(context.Context, string, string, string) (strin
 	return "", d.err
 }
 
-func (failingDirectory) Opens(context.Context, string) (bool, error) { return true, nil }
+func (failingDirectory) IsLinkedAccount(context.Context, string) (bool, error) { return true, nil }
 
 func TestOnlyDirectoryOutageEndsStream(t *testing.T) {
 	for want, err := range map[string]error{
-		"internal-server-error":  fmt.Errorf("%w: connection refused", auth.ErrNoAnswer),
+		"internal-server-error":  fmt.Errorf("%w: connection refused", auth.ErrDirectoryUnavailable),
 		"not-authorized":         auth.ErrCredentials,
 		"temporary-auth-failure": errors.New("no quorum"),
 	} {

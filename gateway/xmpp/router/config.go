@@ -68,8 +68,8 @@ const MaxBroadcast = 4 << 10
 // Files stores and serves files; gateway/web/upload implements it.
 type Files interface {
 	console.Files
-	// Known reports whether a URL points to a file stored on this desk.
-	Known(address string) bool
+	// IsOwnURL reports whether a URL points to a file stored on this desk.
+	IsOwnURL(address string) bool
 	// Slot returns an upload slot. The put URL expires within minutes; the file is then served at
 	// get. It fails with Invalid (Field "size") for a disallowed size, and with Busy and a retry
 	// time if the account is rate limited.

@@ -94,7 +94,7 @@ func (c *client) missed(to recipients, e desk.Event) bool {
 // clients embed the file (XEP-0066 §3).
 func (r *Router) message(from, to, id, text string) *element.Element {
 	msg := xmpp.Message(xmpp.Chat, from, to, id, text)
-	if r.cfg.Files != nil && strings.Contains(text, "://") && r.cfg.Files.Known(text) {
+	if r.cfg.Files != nil && strings.Contains(text, "://") && r.cfg.Files.IsOwnURL(text) {
 		msg.Add(xmpp.OutOfBand(text))
 	}
 	return msg

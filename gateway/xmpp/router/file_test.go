@@ -37,8 +37,8 @@ func (uploads) Upload(account, address string) (string, bool) {
 	return id, ok && strings.HasPrefix(id, account+"-")
 }
 
-func (uploads) Known(address string) bool   { return strings.HasPrefix(address, filesHost) }
-func (uploads) Address(f *desk.File) string { return filesHost + f.ID + "/" + f.Name }
+func (uploads) IsOwnURL(address string) bool { return strings.HasPrefix(address, filesHost) }
+func (uploads) Address(f *desk.File) string  { return filesHost + f.ID + "/" + f.Name }
 func (uploads) Page(account string, _ uint64) string {
 	return "https://staff.desk.example/upload/" + account
 }

@@ -85,7 +85,7 @@ func (r *Renewer) orderDuringTerm(ctx, nodeCtx context.Context) {
 func (r *Renewer) certificateNames() []string {
 	out := r.Config.Hosts()
 	if r.Config.HTTP.TLSListen != "" {
-		shared := r.Web.Shared()
+		shared := r.Web.SharedURLs()
 		for _, s := range append(slices.Clone(r.Web.Nodes()), shared.Staff, shared.Files) {
 			if host := egress.HostOf(s); host != "" && net.ParseIP(host) == nil {
 				out = append(out, host)

@@ -100,7 +100,7 @@ func (s *Sites) Update(server *web.Server) {
 	if err != nil || unchanged {
 		return
 	}
-	if err := server.Change(c); err != nil {
+	if err := server.Reconfigure(c); err != nil {
 		s.log.Warn("the widget's list of allowed websites is invalid", "err", err)
 	}
 }

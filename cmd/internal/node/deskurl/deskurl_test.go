@@ -25,7 +25,7 @@ func TestSharedURLs(t *testing.T) {
 		"chosen for all nodes":     {"http://desk.example:8080", "team.library.example", "files.desk.example", "http://team.library.example:8080", "http://files.desk.example:8080"},
 		"none":                     {"", "staff.desk.example", "files.desk.example", "", ""},
 	} {
-		if got := sharedURLs(tc.address, tc.staff, tc.files, nodes); got != (web.Shared{Patrons: tc.address, Staff: tc.wantStaff, Files: tc.wantFiles}) {
+		if got := sharedURLs(tc.address, tc.staff, tc.files, nodes); got != (web.SharedURLs{Patrons: tc.address, Staff: tc.wantStaff, Files: tc.wantFiles}) {
 			t.Errorf("%s: got %+v, want %+v", name, got, tc)
 		}
 	}

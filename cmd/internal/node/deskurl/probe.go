@@ -80,7 +80,7 @@ func (p *Prober) Failure() ProbeResult {
 
 // Status returns the latest result for the shared URL, or nil if the desk has none.
 func (p *Prober) Status() *Status {
-	address := p.web.Shared().Patrons
+	address := p.web.SharedURLs().Patrons
 	if address == "" {
 		return nil
 	}
@@ -104,7 +104,7 @@ func (p *Prober) Run(ctx context.Context) error {
 	var address string
 	next := time.Now().Add(settleDelay)
 	for lifetime.Every(ctx, time.Second) {
-		if current := p.web.Shared().Patrons; current != address {
+		if current := p.web.SharedURLs().Patrons; current != address {
 			address = current
 			next = time.Now().Add(settleDelay)
 		}

@@ -31,7 +31,7 @@ func (p *Publisher) Update() {
 	p.updateAliases()
 
 	urls := Nodes(p.Config)
-	shared := web.Shared{}
+	shared := web.SharedURLs{}
 	err := p.Store.View(context.Background(), p.Store.Actor(), func(r desk.Reader) error {
 		address := r.Setting(desk.AddressSetting)
 		nodes := r.Nodes()
@@ -54,7 +54,7 @@ func (p *Publisher) Update() {
 			return u == shared.Patrons
 		})...)
 	}
-	if err != nil || (slices.Equal(urls, p.Web.Nodes()) && shared == p.Web.Shared()) {
+	if err != nil || (slices.Equal(urls, p.Web.Nodes()) && shared == p.Web.SharedURLs()) {
 		return
 	}
 	if err := p.Web.SetNodes(urls, shared); err != nil {
@@ -76,7 +76,7 @@ func (p *Publisher) updateAliases() {
 
 // sharedURLs returns the shared URLs for patrons, staff and files. A staff or files host that was
 // derived from one node's host, as init does, is derived from the shared host instead.
-func sharedURLs(address, staffHost, filesHost string, nodes []*desk.Node) (x web.Shared) {
+func sharedURLs(address, staffHost, filesHost string, nodes []*desk.Node) (x web.SharedURLs) {
 	u, err := url.Parse(address)
 	if err != nil || !desk.ValidAddress(address) {
 		return x // unset, or stored before the setting was validated
@@ -93,5 +93,5 @@ func sharedURLs(address, staffHost, filesHost string, nodes []*desk.Node) (x web
 		return u.Scheme + "://" + host
 	}
 
-	return web.Shared{Patrons: address, Staff: subdomainURL("staff", staffHost), Files: subdomainURL("files", filesHost)}
+	return web.SharedURLs{Patrons: address, Staff: subdomainURL("staff", staffHost), Files: subdomainURL("files", filesHost)}
 }

@@ -11,7 +11,7 @@ import (
 	"refdesk/search"
 )
 
-var _ tickets.Finder = (*Service)(nil)
+var _ tickets.Searcher = (*Service)(nil)
 
 // scopeKinds lists the kinds of documents in each scope. Any other scope includes all kinds.
 var scopeKinds = map[desk.SearchScope][]search.Kind{
@@ -32,10 +32,10 @@ func (s *Service) Search(ctx context.Context, actor desk.Actor, query string, o 
 	return found, err
 }
 
-// ForRequest implements tickets.Finder.
+// ForRequest implements tickets.Searcher.
 func (*Service) ForRequest(ctx context.Context) context.Context { return search.ForRequest(ctx) }
 
-// Count implements tickets.Finder. It returns no patron's text, so it is not audited.
+// Count implements tickets.Searcher. It returns no patron's text, so it is not audited.
 func (s *Service) Count(
 	ctx context.Context, actor desk.Actor, scope desk.SearchScope, query string,
 ) (desk.SearchResults, error) {

@@ -54,10 +54,10 @@ func Mount(server *web.Server, streams *c2s.Server, publicURL string) {
 
 	handler := &socketHandler{web: server, streams: streams}
 	server.Patron().Mount(
-		web.Public("GET "+socketPath, web.SmallBody, web.HighRate(), handler.serve),
-		web.Public("GET /.well-known/host-meta", web.SmallBody, web.HighRate(),
+		web.PublicRoute("GET "+socketPath, web.SmallBody, web.HighRateLimit(), handler.serve),
+		web.PublicRoute("GET /.well-known/host-meta", web.SmallBody, web.HighRateLimit(),
 			meta("application/xrd+xml", xml.Header, xml.Marshal)),
-		web.Public("GET /.well-known/host-meta.json", web.SmallBody, web.HighRate(),
+		web.PublicRoute("GET /.well-known/host-meta.json", web.SmallBody, web.HighRateLimit(),
 			meta("application/json", "", json.Marshal)),
 	)
 }
@@ -71,13 +71,13 @@ func (h *socketHandler) serve(w http.ResponseWriter, r *http.Request) {
 	}
 
 	remote := h.web.Address(r)
-	if !h.web.Encrypted(r) && !remote.IsLoopback() {
+	if !h.web.UsesTLS(r) && !remote.IsLoopback() {
 		h.web.WriteProblem(w, r, web.NewProblem(http.StatusForbidden, web.CodeBadRequest,
 			fmt.Sprintf("Staff sign in here: use wss://%s%s.", r.Host, socketPath)))
 		return
 	}
 
-	ctx, done, ok := h.web.Hold(r.Context(), w)
+	ctx, done, ok := h.web.RegisterLongLived(r.Context(), w)
 	if !ok {
 		h.web.WriteProblem(w, r, web.Unavailable(0, "This node is stopping."))
 		return

@@ -165,7 +165,7 @@ func TestInvitationWhenMailIsStalled(t *testing.T) {
 	for _, name := range []string{"rosa", "nobody"} {
 		l.Visit().PostAndFollow("/forgot", "username", name).AssertContains(t, http.StatusOK, "This desk doesn’t send email", "refdesk staff invite ACCOUNT --reset")
 	}
-	l.Account.MailLinks(t.Context())
+	l.Account.SendQueuedLinks(t.Context())
 	l.Visit().Get(handed).AssertContains(t, http.StatusOK, "Reset your password") // a second request does not revoke it
 	if len(l.Mails) > 0 {
 		t.Errorf("emails = %+v, want none", l.Mails)
@@ -186,7 +186,7 @@ func TestPasswordReset(t *testing.T) {
 	ask := func(name string) {
 		t.Helper()
 		l.Visit().PostAndFollow("/forgot", "username", name).AssertContains(t, http.StatusOK, "If there is such an account")
-		l.Account.MailLinks(t.Context())
+		l.Account.SendQueuedLinks(t.Context())
 	}
 
 	ask("nobody")
@@ -310,7 +310,7 @@ func TestGuessedPasswords(t *testing.T) {
 		done := make(chan struct{})
 		go func() {
 			defer close(done)
-			l.Account.MailOwners(ctx)
+			l.Account.RunAccountMail(ctx)
 		}()
 
 		for range 12 {

@@ -161,17 +161,17 @@ func (p *Pages) RevokeDevice(w http.ResponseWriter, r *http.Request, who *sessio
 
 // ChangePassword handles POST /password.
 func (p *Pages) ChangePassword(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	proof, err := p.ReauthForm(r, who, auth.OwnSignIn, "old")
+	proof, err := p.ReauthForm(r, who, auth.ChangeOwnCredentials, "old")
 	if err != nil {
 		return err
 	}
 	if !proof.Own { // a local password would keep working after their SSO account is removed
-		return p.NotDone(w, r, "/devices", "You don’t sign in with a local password, so there is none to change.")
+		return p.RedirectWithError(w, r, "/devices", "You don’t sign in with a local password, so there is none to change.")
 	}
 
 	phc, err := session.NewPassword(r)
 	if err == nil {
-		err = p.Prove(w, r, who, auth.OwnSignIn, "old")
+		err = p.VerifyReauth(w, r, who, auth.ChangeOwnCredentials, "old")
 	}
 	if err != nil {
 		return p.showDevices(w, r, who, devicesData{Form: "password"}, err)
@@ -193,7 +193,7 @@ func (p *Pages) ChangePassword(w http.ResponseWriter, r *http.Request, who *sess
 		}
 		message = "Your new password is set. Other browsers and all XMPP clients were signed out."
 	}
-	return p.Done(w, r, "/devices", message)
+	return p.RedirectWithSuccess(w, r, "/devices", message)
 }
 
 // revokeAllDevices revokes all of the user's device passwords.
@@ -235,9 +235,9 @@ func (p *Pages) EndSessions(w http.ResponseWriter, r *http.Request, who *session
 	}
 
 	if id != "" {
-		return p.Done(w, r, "/devices", "That browser is signed out.")
+		return p.RedirectWithSuccess(w, r, "/devices", "That browser is signed out.")
 	}
-	return p.Done(w, r, "/devices", "All other browsers were signed out. XMPP clients stay connected.")
+	return p.RedirectWithSuccess(w, r, "/devices", "All other browsers were signed out. XMPP clients stay connected.")
 }
 
 // staffMailPreference is the user's setting for receiving tickets by email.
@@ -257,32 +257,32 @@ func readStaffMailPreference(rd desk.Reader, who *session.Identity) (*staffMailP
 	return &staffMailPreference{On: rd.StaffMail(who.Account) != nil, To: member.Email}, nil
 }
 
-// SetOwnMail handles POST /devices/mail, which turns tickets by email on or off for the user.
-func (p *Pages) SetOwnMail(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+// SetTicketsByEmail handles POST /devices/mail, which turns tickets by email on or off for the user.
+func (p *Pages) SetTicketsByEmail(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	cmd := &desk.SetStaffMail{Account: who.Account, On: r.PostFormValue("on") != ""}
 	_, err := p.Submit(r, who, cmd)
 	switch {
 	case session.Refusal(err, desk.NeedsEmail) != nil:
-		return p.NotDone(w, r, "/devices", "Your account has no email address yet. An admin can add it.")
+		return p.RedirectWithError(w, r, "/devices", "Your account has no email address yet. An admin can add it.")
 	case session.Refusal(err, desk.Conflict) != nil:
-		return p.NotDone(w, r, "/devices", "Your library has switched this off.")
+		return p.RedirectWithError(w, r, "/devices", "Your library has switched this off.")
 	case err != nil:
 		return err
 	case cmd.On:
 		message := "You get your tickets by email. Reply to one, and the patron gets your answer."
-		return p.Done(w, r, "/devices", message)
+		return p.RedirectWithSuccess(w, r, "/devices", message)
 	}
 
-	return p.Done(w, r, "/devices", "You no longer get tickets by email. Earlier emails can’t be answered any more.")
+	return p.RedirectWithSuccess(w, r, "/devices", "You no longer get tickets by email. Earlier emails can’t be answered any more.")
 }
 
-// SetOwnLines handles POST /devices/lines, which switches the user's XMPP clients between
+// SetSlotMode handles POST /devices/lines, which switches the user's XMPP clients between
 // chat slots and one contact per chat.
-func (p *Pages) SetOwnLines(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+func (p *Pages) SetSlotMode(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	cmd := &desk.SetSlotMode{Fixed: r.PostFormValue("on") != ""}
 	message := "Each chat you claim will now appear as its own contact."
 	if cmd.Fixed {
 		message = "Chats you claim will now appear as Line 1 to Line 4 in your XMPP client."
 	}
-	return p.Perform(w, r, who, cmd, "/devices", message)
+	return p.SubmitAndRedirect(w, r, who, cmd, "/devices", message)
 }

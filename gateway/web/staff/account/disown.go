@@ -20,10 +20,10 @@ type disownData struct {
 	TwoFactor      bool
 }
 
-// Disown handles /link/not-me/{token}, the link in an account change notification. GET only asks
+// DisownChanges handles /link/not-me/{token}, the link in an account change notification. GET only asks
 // for confirmation, because email clients may prefetch links. POST ends all sessions and explains
 // how to regain access.
-func (p *Pages) Disown(w http.ResponseWriter, r *http.Request, _ *session.Identity) error {
+func (p *Pages) DisownChanges(w http.ResponseWriter, r *http.Request, _ *session.Identity) error {
 	hash := auth.HashToken(r.PathValue("token"))
 	data := disownData{Done: r.Method == http.MethodPost}
 	err := p.View(r.Context(), p.Node(), func(rd desk.Reader) error {

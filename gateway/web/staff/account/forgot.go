@@ -61,7 +61,7 @@ func (p *Pages) ForgotPage(w http.ResponseWriter, r *http.Request, _ *session.Id
 
 	q := r.URL.Query()
 	if campusOnly && !q.Has("wait") {
-		return p.NotDone(w, r, "/sign-in", "This desk accepts only campus sign-in. Please reset your password through your institution.")
+		return p.RedirectWithError(w, r, "/sign-in", "This desk accepts only campus sign-in. Please reset your password through your institution.")
 	}
 
 	title := "Reset your password"
@@ -80,9 +80,9 @@ func (p *Pages) ForgotPage(w http.ResponseWriter, r *http.Request, _ *session.Id
 	}})
 }
 
-// AskForLink handles POST /forgot and /forgot?wait. It does not read the store, which prevents
+// RequestEmailLink handles POST /forgot and /forgot?wait. It does not read the store, which prevents
 // account enumeration.
-func (p *Pages) AskForLink(w http.ResponseWriter, r *http.Request, _ *session.Identity) error {
+func (p *Pages) RequestEmailLink(w http.ResponseWriter, r *http.Request, _ *session.Identity) error {
 	if ok, _ := p.forgotLimiter.Take(p.Server.NetworkOf(r).Key); !ok {
 		return web.Throttled(time.Minute, "Too many requests from your network. Please wait a minute, then try again.")
 	}
@@ -102,9 +102,9 @@ func (p *Pages) AskForLink(w http.ResponseWriter, r *http.Request, _ *session.Id
 	}
 }
 
-// MailLinks sends the queued links. Failures go to the node's status and not to the requester; the
+// SendQueuedLinks sends the queued links. Failures go to the node's status and not to the requester; the
 // page explains what to do if no email arrives.
-func (p *Pages) MailLinks(ctx context.Context) {
+func (p *Pages) SendQueuedLinks(ctx context.Context) {
 	for range len(p.linkRequests) {
 		p.reportSignInMail(ctx, p.mailLink(ctx, <-p.linkRequests))
 	}

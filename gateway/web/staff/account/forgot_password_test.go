@@ -49,7 +49,7 @@ func TestLinkRequestDoesNotRevealAccounts(t *testing.T) {
 			t.Errorf("%s: got %d store calls, %d emails and responses %v; want no calls, no emails and identical responses", path, store.uses, len(l.Mails), answers)
 		}
 
-		l.Account.MailLinks(t.Context())
+		l.Account.SendQueuedLinks(t.Context())
 		if len(l.Mails) != 1 || l.Mails[0].To != "rosa@library.example" {
 			t.Errorf("%s: emails = %+v, want one to Rosa", path, l.Mails)
 		}
@@ -71,7 +71,7 @@ func TestThrottleBypassLink(t *testing.T) {
 		holdUp("rosa").AssertContains(t, http.StatusTooManyRequests, "Email me a link")
 		v := l.Visit()
 		v.PostAndFollow("/forgot?wait", "username", "rosa").AssertContains(t, http.StatusOK, "Sign in without waiting", "a link is on its way")
-		l.Account.MailLinks(t.Context())
+		l.Account.SendQueuedLinks(t.Context())
 		link := regexp.MustCompile(session.WaitLinkPath + `\S+`).FindString(l.Mails[0].Text)
 		token := v.Get(link).Value("link")
 		signIn := func(name, password, token string) int {

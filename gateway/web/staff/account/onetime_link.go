@@ -20,7 +20,7 @@ type linkData struct {
 	form.ValidationError
 	Kind          desk.OneTimeLinkKind
 	Account, Name string
-	Expires       session.FormatTime
+	Expires       session.DisplayTime
 	Devices       string // names of the devices that a new password would revoke
 	Linked        string // campus usernames that can still sign in after a reset
 	Insecure      *session.InsecureNotice
@@ -59,7 +59,7 @@ func (p *Pages) showLink(w http.ResponseWriter, r *http.Request, who *session.Id
 		desk.LinkInvite: "Welcome to the desk", desk.LinkReset: "Reset your password", desk.LinkBoard: "Open Chats",
 	}[data.Kind]
 	data.SignedIn = session.OtherAccount(who, data.Account)
-	data.Insecure = p.Insecure(r)
+	data.Insecure = p.InsecureNotice(r)
 	if data.Insecure != nil {
 		data.Insecure.Path = r.URL.Path
 	}
@@ -175,14 +175,14 @@ func (p *Pages) RedeemOneTimeLink(w http.ResponseWriter, r *http.Request, who *s
 	switch {
 	case data.Devices != "" && data.Kind != desk.LinkBoard:
 		to = "/devices"
-		p.Say(w, r, "Your new password is set. These XMPP clients were signed out, and need new passwords: "+data.Devices+".")
+		p.FlashSuccess(w, r, "Your new password is set. These XMPP clients were signed out, and need new passwords: "+data.Devices+".")
 	case data.Kind == desk.LinkReset:
-		p.Say(w, r, "Your new password is set.")
+		p.FlashSuccess(w, r, "Your new password is set.")
 	case data.Kind == desk.LinkInvite:
 		to = data.landingPage
 	}
 
-	return p.Admit(w, r, result.Staff, desk.ByLink, to)
+	return p.ContinueSignIn(w, r, result.Staff, desk.ByLink, to)
 }
 
 // WelcomePage handles GET /welcome, which offers new staff the board or an XMPP client.

@@ -56,7 +56,7 @@ func TestSignInLinkNamesOtherAccount(t *testing.T) {
 		}
 
 		l.Visit().Post("/forgot?wait", "username", "rosa")
-		l.Account.MailLinks(t.Context())
+		l.Account.SendQueuedLinks(t.Context())
 		if len(l.Mails) != 1 {
 			t.Fatalf("got %d emails, want 1", len(l.Mails))
 		}

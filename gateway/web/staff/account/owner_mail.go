@@ -42,17 +42,17 @@ func (p *Pages) reportSignInMail(ctx context.Context, err error) {
 	}
 }
 
-// MailOwners sends the email triggered by unauthenticated requests, until ctx is done: requested
-// links, and warnings about guessed passwords or two-factor codes (auth.Service.Guessed and
-// CodesGuessed).
-func (p *Pages) MailOwners(ctx context.Context) {
+// RunAccountMail sends the email triggered by unauthenticated requests, until ctx is done: requested
+// links, and warnings about guessed passwords or two-factor codes (auth.Service.PasswordGuessingAlerts and
+// CodeGuessingAlerts).
+func (p *Pages) RunAccountMail(ctx context.Context) {
 	for {
 		select {
 		case <-ctx.Done():
 			return
 		case <-lifetime.Tick(linkInterval):
-			p.MailLinks(ctx)
-		case owner := <-p.Accounts.Guessed():
+			p.SendQueuedLinks(ctx)
+		case owner := <-p.Accounts.PasswordGuessingAlerts():
 			p.Log.WarnContext(ctx, "someone tries passwords", "staff", owner)
 			err := p.mailOwner(ctx, owner, desk.SystemMail{
 				Subject: "Someone is trying to sign in as you",
@@ -62,7 +62,7 @@ func (p *Pages) MailOwners(ctx context.Context) {
 					"You can still sign in where you usually do. In another browser, this link skips the delay. It works for {life}:\n\n{link}\n",
 			})
 			p.reportSignInMail(ctx, err)
-		case owner := <-p.Accounts.CodesGuessed():
+		case owner := <-p.Accounts.CodeGuessingAlerts():
 			p.Log.WarnContext(ctx, "someone who has the password tries codes", "staff", owner)
 			err := p.mailOwner(ctx, owner, desk.SystemMail{
 				Subject: "Someone knows your password",
@@ -107,9 +107,9 @@ func (p *Pages) mailOwner(ctx context.Context, owner string, systemMail desk.Sys
 	return p.Mailer.Notify(ctx, systemMail)
 }
 
-// WarnOfIdle sends a one-time warning that an account will be disabled because its owner has not
+// WarnIdleAccount sends a one-time warning that an account will be disabled because its owner has not
 // signed in through OIDC recently.
-func (p *Pages) WarnOfIdle(ctx context.Context, who desk.SoonIdleAccount) error {
+func (p *Pages) WarnIdleAccount(ctx context.Context, who desk.SoonIdleAccount) error {
 	mailStatus, err := p.CheckMail(ctx)
 	provider := p.Provider()
 	if err != nil || mailStatus.None || who.Email == "" || provider == nil {

@@ -32,7 +32,7 @@ func (p *Pages) SetProfile(w http.ResponseWriter, r *http.Request, who *session.
 
 	_, err := p.Submit(r, who, &desk.SetStaffProfile{Account: who.Account, PublicName: typed.PublicName, Signature: typed.Signature})
 	if err == nil {
-		return p.Done(w, r, "/devices", "Profile saved.")
+		return p.RedirectWithSuccess(w, r, "/devices", "Profile saved.")
 	}
 
 	err = session.Explain(err, func(e *desk.Error) form.ValidationError {

@@ -14,5 +14,5 @@ func (p *Pages) SetQueues(w http.ResponseWriter, r *http.Request, who *session.I
 	if err != nil {
 		return p.showDevices(w, r, who, devicesData{Form: "queues"}, err)
 	}
-	return p.Done(w, r, "/devices", "Email notifications saved.")
+	return p.RedirectWithSuccess(w, r, "/devices", "Email notifications saved.")
 }

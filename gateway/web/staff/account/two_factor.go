@@ -66,7 +66,7 @@ func (p *Pages) showTwoFactor(
 func (p *Pages) SetTwoFactor(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	data := twoFactorData{Form: r.PostFormValue("secret")}
 	sealed := p.Open(who, session.TwoFactorPath, data.Form)
-	cmd, recovery, ok, err := p.Accounts.FirstCode(who.Account, sealed, r.PostFormValue("code"), p.Config.Now())
+	cmd, recovery, ok, err := p.Accounts.VerifyEnrolmentCode(who.Account, sealed, r.PostFormValue("code"), p.Config.Now())
 	switch {
 	case err != nil: // the sealed secret is expired or invalid
 		formErr := form.Invalid("That took too long, so nothing was changed. Please start again.", "code").Err()
@@ -74,7 +74,7 @@ func (p *Pages) SetTwoFactor(w http.ResponseWriter, r *http.Request, who *sessio
 	case !ok:
 		err = form.Invalid("That code isn’t right. Please try the next one that the app shows, and check your phone’s clock.", "code").Err()
 	default:
-		err = p.Prove(w, r, who, auth.OwnSignIn, "confirm")
+		err = p.VerifyReauth(w, r, who, auth.ChangeOwnCredentials, "confirm")
 	}
 
 	if err != nil {
@@ -85,14 +85,14 @@ func (p *Pages) SetTwoFactor(w http.ResponseWriter, r *http.Request, who *sessio
 	return p.showTwoFactor(w, r, who, twoFactorData{Recovery: recovery}, err)
 }
 
-// EndTwoFactor handles POST /second-step/off, which disables the user's two-factor authentication.
-func (p *Pages) EndTwoFactor(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	err := p.Prove(w, r, who, auth.OwnSignIn, "confirm")
+// DisableTwoFactor handles POST /second-step/off, which disables the user's two-factor authentication.
+func (p *Pages) DisableTwoFactor(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+	err := p.VerifyReauth(w, r, who, auth.ChangeOwnCredentials, "confirm")
 	if err == nil {
 		_, err = p.Do(r.Context(), who.Actor, desk.IdempotencyKey{}, &desk.RemoveSecondFactor{Account: who.Account})
 	}
 	if err != nil {
 		return p.showTwoFactor(w, r, who, twoFactorData{}, err)
 	}
-	return p.Done(w, r, session.TwoFactorPath, "Two-factor authentication is off. You can set it up again here.")
+	return p.RedirectWithSuccess(w, r, session.TwoFactorPath, "Two-factor authentication is off. You can set it up again here.")
 }

@@ -102,7 +102,7 @@ func newService(cfg Config) *service {
 		creations: limit.NewBuckets(time.Second, 120),
 		storage:   limit.NewBuckets(time.Hour/(500<<10), 500<<10),
 		uploads:   limit.NewSlots(2),
-		failures:  web.LowRate(),
+		failures:  web.LowRateLimit(),
 	}
 }
 
@@ -113,8 +113,8 @@ func (s *service) mount() {
 	}
 
 	mux.Mount(
-		web.Public("GET "+prefix+"/openapi.json", web.SmallBody, web.PageRate(), serveDocument),
-		web.Public(prefix+"/", web.SmallBody, web.PageRate(), func(w http.ResponseWriter, r *http.Request) {
+		web.PublicRoute("GET "+prefix+"/openapi.json", web.SmallBody, web.PageRateLimit(), serveDocument),
+		web.PublicRoute(prefix+"/", web.SmallBody, web.PageRateLimit(), func(w http.ResponseWriter, r *http.Request) {
 			s.Server.WriteProblem(w, r, notFound("The staff API has no such endpoint. See "+prefix+"/openapi.json."))
 		}),
 	)

@@ -51,9 +51,9 @@ func (b *Board) BansPage(w http.ResponseWriter, r *http.Request, who *session.Id
 // LiftBan handles POST /bans/{chat}/lift.
 func (b *Board) LiftBan(w http.ResponseWriter, r *http.Request, who *session.Identity, chat uint64) error {
 	message := fmt.Sprintf("The patron in chat %d can chat again.", chat)
-	err := b.Perform(w, r, who, &desk.LiftBan{Chat: chat}, "/bans", message)
+	err := b.SubmitAndRedirect(w, r, who, &desk.LiftBan{Chat: chat}, "/bans", message)
 	if session.Refusal(err, desk.NotFound) != nil {
-		return b.NotDone(w, r, "/bans", "Your library has no such ban. Perhaps a colleague has lifted it already.")
+		return b.RedirectWithError(w, r, "/bans", "Your library has no such ban. Perhaps a colleague has lifted it already.")
 	}
 	return err
 }

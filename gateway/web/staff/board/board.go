@@ -77,8 +77,8 @@ func New(s *session.Service, deps Deps) *Board {
 // Run maintains the boards' desk sessions until ctx ends, and returns when all its goroutines have ended.
 func (b *Board) Run(ctx context.Context) { b.presence.run(ctx) }
 
-// Live returns the IDs of this node's board sessions, including those still being opened.
-func (b *Board) Live() []string { return b.presence.sessions() }
+// LiveSessions returns the IDs of this node's board sessions, including those still being opened.
+func (b *Board) LiveSessions() []string { return b.presence.sessions() }
 
 // pageData is the template data for the Chats page.
 type pageData struct {

@@ -17,7 +17,7 @@ func (b *Board) addFieldsForm(ctx context.Context, actor desk.Actor, c *chatData
 		return nil
 	}
 
-	f, err := b.Console.Form(ctx, actor, consolePlace(c.Head.Chat), console.FieldsCommand)
+	f, err := b.Console.Form(ctx, actor, consoleConversation(c.Head.Chat), console.FieldsCommand)
 	if err != nil || len(f.Fields) == 0 {
 		return desk.IgnoreHidden(err)
 	}

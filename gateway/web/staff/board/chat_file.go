@@ -48,7 +48,7 @@ func (b *Board) SendFile(w http.ResponseWriter, r *http.Request, who *session.Id
 		return explainUnsentFile(files.UploadProblem(err), up.Name)
 	}
 	if session.WantsPage(r) {
-		return b.Done(w, r, session.ChatURL(n), "Sent: "+up.Name)
+		return b.RedirectWithSuccess(w, r, session.ChatURL(n), "Sent: "+up.Name)
 	}
 	return session.WriteJSON(w, answer{Posted: true, Chat: n, Seq: result.Seq, Line: result.MessageNumber})
 }

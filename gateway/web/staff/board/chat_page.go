@@ -134,8 +134,8 @@ func speaker(l chatMessage, h *chatState) string {
 	return cmp.Or(h.Who, "Patron")
 }
 
-// Type handles POST /chats/{chat}/say, which submits a message or a typed command.
-func (b *Board) Type(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
+// SubmitInput handles POST /chats/{chat}/say, which submits a message or a typed command.
+func (b *Board) SubmitInput(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
 	a, err := b.callConsole(r, n, who, func(ctx context.Context, in console.Input) (console.Response, error) {
 		in.Body = r.PostFormValue("text")
 		return b.Console.Handle(ctx, in)
@@ -147,9 +147,9 @@ func (b *Board) Type(w http.ResponseWriter, r *http.Request, who *session.Identi
 }
 
 // DiscardHeldText handles POST /chats/{chat}/drop, which discards the user's held message.
-func (b *Board) DropHeld(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
+func (b *Board) DiscardHeldText(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
 	held, _ := strconv.ParseUint(r.PostFormValue("held"), 10, 64) // absent for the current one
-	return b.Perform(w, r, who, &desk.DiscardHeldText{Chat: n, N: held}, session.ChatURL(n), "Message discarded.")
+	return b.SubmitAndRedirect(w, r, who, &desk.DiscardHeldText{Chat: n, N: held}, session.ChatURL(n), "Message discarded.")
 }
 
 // commandFormData is the template data for a command's form.
@@ -161,7 +161,7 @@ type commandFormData struct {
 
 // CommandForm handles GET /chats/{chat}/do/{command}: the form of a command.
 func (b *Board) CommandForm(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
-	f, err := b.Console.Form(r.Context(), who.Actor, consolePlace(n), r.PathValue("command"))
+	f, err := b.Console.Form(r.Context(), who.Actor, consoleConversation(n), r.PathValue("command"))
 	if err != nil {
 		return err
 	}
@@ -198,7 +198,7 @@ func (b *Board) RunCommand(w http.ResponseWriter, r *http.Request, who *session.
 	}
 
 	if a.Failed && r.PostFormValue("back") == "" {
-		f, err := b.Console.Form(r.Context(), who.Actor, consolePlace(n), r.PathValue("command"))
+		f, err := b.Console.Form(r.Context(), who.Actor, consoleConversation(n), r.PathValue("command"))
 		if err == nil && len(f.Fields) > 0 {
 			for i := range f.Fields {
 				if x := &f.Fields[i]; x.Type != console.Fixed {
@@ -221,7 +221,7 @@ func (b *Board) callConsole(
 	run func(context.Context, console.Input) (console.Response, error),
 ) (console.Response, error) {
 	got, _ := strconv.ParseUint(r.PostFormValue("got"), 10, 53)
-	return b.Ask(r, who, consolePlace(chat), func(ctx context.Context, in console.Input) (console.Response, error) {
+	return b.RunConsole(r, who, consoleConversation(chat), func(ctx context.Context, in console.Input) (console.Response, error) {
 		in.Previews = true
 		in.Got = func(c uint64) uint64 {
 			if c == chat {
@@ -241,11 +241,11 @@ func (b *Board) showAnswer(w http.ResponseWriter, r *http.Request, who *session.
 		return b.showCommandForm(w, r, who, a.Chat, newFormView(redactCommand, previewForm(a)), nil)
 	case a.Text == "":
 	case a.Command == redactCommand && len(a.Choices) > 0: // this page has no buttons for them
-		b.Warn(w, r, a.Written())
+		b.FlashError(w, r, a.Written())
 	case a.Refused != nil || a.Held:
-		b.Warn(w, r, a.OnPage())
+		b.FlashError(w, r, a.OnPage())
 	default:
-		b.Say(w, r, a.OnPage())
+		b.FlashSuccess(w, r, a.OnPage())
 	}
 
 	to := session.ChatURL(cmp.Or(a.Chat, chat))
@@ -258,7 +258,7 @@ func (b *Board) showAnswer(w http.ResponseWriter, r *http.Request, who *session.
 		to += "/do/ticket?" + url.Values{"got": r.PostForm["got"]}.Encode()
 	}
 	if back := r.PostFormValue("back"); back != "" {
-		to = session.OwnPath(back)
+		to = session.LocalPath(back)
 	}
 	return session.Redirect(w, r, to)
 }

@@ -48,8 +48,8 @@ func previewForm(a console.Response) console.Form {
 	return f
 }
 
-// RemovePage handles GET /chats/{chat}/remove?line=N, which asks before a message or file is removed.
-func (b *Board) RemovePage(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
+// RemoveMessagePage handles GET /chats/{chat}/remove?line=N, which asks before a message or file is removed.
+func (b *Board) RemoveMessagePage(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
 	number, _ := strconv.ParseUint(r.FormValue("line"), 10, 64)
 	messages, err := desk.Read(r.Context(), b.Store, who.Actor, func(rd desk.Reader) ([]*desk.ChatMessage, error) {
 		return rd.ChatMessages(n, max(number, 1)-1, 1)

@@ -80,6 +80,6 @@ func TestReadMarkersSyncAcrossPages(t *testing.T) {
 	one.Send(stafftest.Object{"type": "got", "chat": n, "seq": seq})
 	two.WaitFor("read", stafftest.Has("chat", float64(n)), stafftest.Has("seq", seq))
 	v.OpenBoard(v.Session("ana"), stafftest.Object{"page": "another-page-02", "show": "online"}).WaitFor("read", stafftest.Has("seq", seq))
-	v.Pages.Read("ana", n, uint64(seq)+5) // another node says so
+	v.Pages.ApplyReadMarker("ana", n, uint64(seq)+5) // another node says so
 	one.WaitFor("read", stafftest.Has("seq", seq+5))
 }

@@ -108,7 +108,7 @@ func (c *client) handleShow(ctx context.Context, f clientFrame) error {
 }
 
 func (c *client) handleForm(ctx context.Context, f clientFrame) error {
-	form, err := c.board.Console.Form(ctx, c.actor(), consolePlace(f.Chat), f.Command)
+	form, err := c.board.Console.Form(ctx, c.actor(), consoleConversation(f.Chat), f.Command)
 	if err != nil {
 		return err
 	}

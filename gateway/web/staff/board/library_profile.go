@@ -18,7 +18,7 @@ import (
 type libraryProfile struct {
 	ID, Name  string
 	Text      template.HTML // rendered from Markdown
-	Confirmed session.FormatTime
+	Confirmed session.DisplayTime
 	Mine      bool // the user is a lead of the library and may confirm the profile
 }
 
@@ -77,5 +77,5 @@ func (b *Board) LibraryProfilePage(w http.ResponseWriter, r *http.Request, who *
 func (b *Board) ConfirmLibraryProfile(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	id := r.PathValue("id")
 	message := "The library profile is marked as up to date."
-	return b.Perform(w, r, who, &desk.ConfirmLibraryProfile{Library: id}, "/libraries/"+url.PathEscape(id)+"/card", message)
+	return b.SubmitAndRedirect(w, r, who, &desk.ConfirmLibraryProfile{Library: id}, "/libraries/"+url.PathEscape(id)+"/card", message)
 }

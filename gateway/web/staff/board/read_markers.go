@@ -37,8 +37,10 @@ func (s *presence) markRead(account string, chat, seq uint64) bool {
 	return true
 }
 
-// Read applies a read marker received from another node.
-func (b *Board) Read(account string, chat, seq uint64) { b.presence.markRead(account, chat, seq) }
+// ApplyReadMarker applies a read marker received from another node.
+func (b *Board) ApplyReadMarker(account string, chat, seq uint64) {
+	b.presence.markRead(account, chat, seq)
+}
 
 // addFeed subscribes a feed to the session's read markers, starting with the existing ones, until
 // stop is called.

@@ -53,8 +53,8 @@ type dutyRow struct {
 	OutOfOffice bool
 }
 
-// Shift handles GET /board/shift, from which the Chats page refreshes its shiftData.
-func (b *Board) Shift(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+// ShiftStatus handles GET /board/shift, from which the Chats page refreshes its shiftData.
+func (b *Board) ShiftStatus(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	view, err := b.readBoard(r.Context(), who)
 	if err != nil {
 		return err

@@ -47,11 +47,11 @@ type signOutChat struct {
 	Number     uint64
 	Who, Where string
 	Text       string
-	Note       string             // the hand-over note of a rejected form
-	Promised   session.FormatTime // promised response time; zero if none
-	Danger     bool               // its patron has written that they are in danger
-	Waiting    bool               // its patron is waiting for an answer
-	Left       bool               // its patron has left
+	Note       string              // the hand-over note of a rejected form
+	Promised   session.DisplayTime // promised response time; zero if none
+	Danger     bool                // its patron has written that they are in danger
+	Waiting    bool                // its patron is waiting for an answer
+	Left       bool                // its patron has left
 	Ways       []form.Choice
 	Colleagues []form.Choice
 }
@@ -340,7 +340,7 @@ func (b *Board) SignOutWithChats(w http.ResponseWriter, r *http.Request, who *se
 	} else {
 		_, err = b.Do(r.Context(), who.Actor, desk.IdempotencyKey{}, &desk.EndShift{Chats: cmd.Chats, Tickets: cmd.Tickets})
 		if err == nil {
-			return b.Done(w, r, "/board", "Your shift has ended. You are still signed in.")
+			return b.RedirectWithSuccess(w, r, "/board", "Your shift has ended. You are still signed in.")
 		}
 	}
 

@@ -51,7 +51,7 @@ func notePlace(field string) (conversation console.Conversation, ok bool) {
 	if kind == "ticket" {
 		return console.Conversation{Ticket: n}, ok
 	}
-	return consolePlace(n), ok && kind == "chat"
+	return consoleConversation(n), ok && kind == "chat"
 }
 
 // saveHandoverNotes adds the form's notes, while the user still has access to their chats and
@@ -66,7 +66,7 @@ func (b *Board) saveHandoverNotes(r *http.Request, who *session.Identity) (saved
 			continue
 		}
 
-		a, err := b.Ask(r, who, conversation, func(ctx context.Context, in console.Input) (console.Response, error) {
+		a, err := b.RunConsole(r, who, conversation, func(ctx context.Context, in console.Input) (console.Response, error) {
 			if in.ID != "" {
 				in.ID += "-" + field
 				in.Key = who.Key(in.ID)

@@ -29,7 +29,7 @@ func ticketField(ticket uint64) string { return ticketFieldPrefix + strconv.Form
 // signOutTicket is one of the user's tickets with its handover options.
 type signOutTicket struct {
 	*desk.Ticket
-	Waits      session.FormatTime // when the patron began waiting for an answer
+	Waits      session.DisplayTime // when the patron began waiting for an answer
 	Where      string
 	Note       string        // the hand-over note of a rejected form
 	Files      []form.Choice // the draft's files, which can be attached to the note

@@ -84,7 +84,7 @@ func (b *Board) Socket(w http.ResponseWriter, r *http.Request, who *session.Iden
 	}
 	defer release()
 
-	ctx, done, ok := b.Server.Hold(r.Context(), w)
+	ctx, done, ok := b.Server.RegisterLongLived(r.Context(), w)
 	if !ok {
 		return &desk.Error{Code: desk.Stopping}
 	}
@@ -217,8 +217,8 @@ func (c *client) dispatch(ctx context.Context, f clientFrame) error {
 // actor returns the user's actor, bound to the board's desk session.
 func (c *client) actor() desk.Actor { return c.session.actor }
 
-// consolePlace returns the console context for input in a chat, or outside any chat if chat is 0.
-func consolePlace(chat uint64) console.Conversation { return console.Conversation{Chat: chat} }
+// consoleConversation returns the console context for input in a chat, or outside any chat if chat is 0.
+func consoleConversation(chat uint64) console.Conversation { return console.Conversation{Chat: chat} }
 
 // execute runs a request frame. The frame's ID is its idempotency key, so it can be retried on any
 // node.
@@ -230,7 +230,7 @@ func (c *client) execute(ctx context.Context, f clientFrame) (*answer, error) {
 	in := console.Input{
 		Actor:        c.actor(),
 		Key:          key,
-		Conversation: consolePlace(f.Chat),
+		Conversation: consoleConversation(f.Chat),
 		ID:           f.ID,
 		Got:          c.feed.shownUpTo,
 		Typing:       c.feed.isPatronTyping,

@@ -345,12 +345,12 @@ func TestShowMakesAvailable(t *testing.T) {
 
 	b.Send(stafftest.Object{"type": "show", "show": "online"})
 	v.Eventually("online", func() bool { return duty() == desk.DutyOn })
-	if live := v.Pages.Live(); len(live) != 1 || live[0] != v.SessionsOf("ana")[0].ID {
+	if live := v.Pages.LiveSessions(); len(live) != 1 || live[0] != v.SessionsOf("ana")[0].ID {
 		t.Errorf("live sessions = %v, want only Ana's", live)
 	}
 
 	_ = b.Conn.CloseNow()
-	v.Eventually("the session ends", func() bool { return len(v.SessionsOf("ana")) == 0 && len(v.Pages.Live()) == 0 })
+	v.Eventually("the session ends", func() bool { return len(v.SessionsOf("ana")) == 0 && len(v.Pages.LiveSessions()) == 0 })
 }
 
 // Two pages of one user share a session and its availability.

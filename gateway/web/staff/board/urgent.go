@@ -94,7 +94,7 @@ func readUrgent(rd desk.Reader, u *desk.UrgentChat) (urgentRow, error) {
 
 // ResolveUrgent handles POST /urgent/{chat}/settle.
 func (b *Board) ResolveUrgent(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
-	a, err := b.Ask(r, who, console.Conversation{}, func(ctx context.Context, in console.Input) (console.Response, error) {
+	a, err := b.RunConsole(r, who, console.Conversation{}, func(ctx context.Context, in console.Input) (console.Response, error) {
 		in.Body = fmt.Sprint("settle ", n)
 		return b.Console.Handle(ctx, in)
 	})
@@ -102,10 +102,10 @@ func (b *Board) ResolveUrgent(w http.ResponseWriter, r *http.Request, who *sessi
 		return err
 	}
 	if a.Refused != nil {
-		return b.NotDone(w, r, "/urgent", a.OnPage())
+		return b.RedirectWithError(w, r, "/urgent", a.OnPage())
 	}
 
-	return b.Done(w, r, "/urgent", a.OnPage())
+	return b.RedirectWithSuccess(w, r, "/urgent", a.OnPage())
 }
 
 // SetUrgentContacts handles POST /urgent/contacts, which sets the safeguarding contacts.

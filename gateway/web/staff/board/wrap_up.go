@@ -25,7 +25,7 @@ type wrapUpRow struct {
 	*desk.Chat
 	Question, Last string
 	Reason         string
-	Ended          session.FormatTime
+	Ended          session.DisplayTime
 	Danger         bool
 
 	Choices     []string // the department's tags; empty if it allows any

@@ -112,7 +112,7 @@ func (p *Pages) ChangeField(w http.ResponseWriter, r *http.Request, who *session
 	page := "/departments/" + d.ID + "/fields"
 	change := adminops.FieldChange{Department: d.ID, Name: form.Field(r, "name")}
 	if change.Name != "" && p.IsStaleForm(r, who, activeFieldFingerprint(d, change.Name)) {
-		return p.NotDone(w, r, page, "Nothing was changed, because a colleague has just edited this field. Please try again.")
+		return p.RedirectWithError(w, r, page, "Nothing was changed, because a colleague has just edited this field. Please try again.")
 	}
 
 	var typed fieldForm

@@ -18,7 +18,7 @@ import (
 type libraryItem struct {
 	*desk.Library
 	Has       []string // its departments, as "Name (id)"
-	Confirmed session.FormatTime
+	Confirmed session.DisplayTime
 }
 
 // librariesData is the template data for the library list and its creation form.
@@ -38,7 +38,7 @@ type libraryData struct {
 	Seen        string // see form.Fingerprint
 	Ring        string // RingFallback as typed
 	Departments []form.Choice
-	Confirmed   session.FormatTime
+	Confirmed   session.DisplayTime
 	Shade       string        // value of the colour input
 	People      []form.Choice // candidates for safeguarding contact
 }
@@ -102,8 +102,8 @@ func activeLibraryChoices(all []*desk.Library, chosen string) (out []form.Choice
 	return out
 }
 
-// Adopt handles POST /libraries/unowned/adopt, which assigns all unowned records to a library.
-func (p *Pages) Adopt(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+// AssignUnowned handles POST /libraries/unowned/adopt, which assigns all unowned records to a library.
+func (p *Pages) AssignUnowned(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	message, err := p.FormManager(r, who).Adopt(r.Context(), form.Field(r, "whose"))
 	return p.Finish(w, r, "/libraries", message, err)
 }
@@ -121,7 +121,7 @@ func (p *Pages) AddLibrary(w http.ResponseWriter, r *http.Request, who *session.
 		adopted, err := p.FormManager(r, who).Adopt(r.Context(), adopter)
 		return p.Finish(w, r, "/libraries/"+l.ID, adopted+" "+message, err)
 	}
-	return p.Done(w, r, "/libraries/"+l.ID, message)
+	return p.RedirectWithSuccess(w, r, "/libraries/"+l.ID, message)
 }
 
 // LibraryPage handles GET /libraries/{id}.
@@ -193,12 +193,12 @@ func (p *Pages) SetLibrary(w http.ResponseWriter, r *http.Request, who *session.
 	if _, err := p.FormManager(r, who).SetLibrary(r.Context(), *l); err != nil {
 		return p.showLibrary(w, r, who, data, err)
 	}
-	return p.Done(w, r, "/libraries/"+url.PathEscape(l.ID), l.Name+" was saved.")
+	return p.RedirectWithSuccess(w, r, "/libraries/"+url.PathEscape(l.ID), l.Name+" was saved.")
 }
 
-// RemovalPage handles GET /libraries/{id}/remove, which previews the removal. ?to=ID names the
+// RemoveLibraryPage handles GET /libraries/{id}/remove, which previews the removal. ?to=ID names the
 // library that takes over the records.
-func (p *Pages) RemovalPage(w http.ResponseWriter, r *http.Request, who *session.Identity, l *desk.Library) error {
+func (p *Pages) RemoveLibraryPage(w http.ResponseWriter, r *http.Request, who *session.Identity, l *desk.Library) error {
 	all, err := desk.Get(r.Context(), p, who.Actor, desk.Reader.Libraries)
 	if err != nil {
 		return err

@@ -72,7 +72,7 @@ func (p *Pages) AddDepartment(w http.ResponseWriter, r *http.Request, who *sessi
 	if err != nil {
 		return p.showDepartments(w, r, who, data, err)
 	}
-	return p.Done(w, r, "/departments/"+d.ID+"#section-hours", d.Name+" was created. It is closed until it has opening hours.")
+	return p.RedirectWithSuccess(w, r, "/departments/"+d.ID+"#section-hours", d.Name+" was created. It is closed until it has opening hours.")
 }
 
 // SetDefaultDepartment handles POST /default-department.
@@ -89,9 +89,9 @@ func (p *Pages) SetDefaultDepartment(w http.ResponseWriter, r *http.Request, who
 	return p.Finish(w, r, "/departments", d.Name+" is the default department.", err)
 }
 
-// JoinDefault handles POST /default-department/people, which adds all staff without a department to
+// AddStaffToDefault handles POST /default-department/people, which adds all staff without a department to
 // the default one.
-func (p *Pages) JoinDefault(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+func (p *Pages) AddStaffToDefault(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	all, err := desk.Get(r.Context(), p, who.Actor, desk.Reader.DepartmentNames)
 	if err != nil {
 		return err
@@ -99,7 +99,7 @@ func (p *Pages) JoinDefault(w http.ResponseWriter, r *http.Request, who *session
 
 	to := form.DefaultDepartment(all)
 	if to == nil {
-		return p.NotDone(w, r, "/departments", "Please choose the default department first.")
+		return p.RedirectWithError(w, r, "/departments", "Please choose the default department first.")
 	}
 
 	m := p.FormManager(r, who)

@@ -141,7 +141,7 @@ func whyNoEmail(rd desk.Reader, d *desk.Department, person *desk.Staff) string {
 // SetMembers handles POST /departments/{id}/members. Adding a member grants access, so it needs
 // reauthentication, as on the person's own page.
 func (p *Pages) SetMembers(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	save := session.With(p.Department, p.saveMembers)
+	save := session.WithRecord(p.Department, p.saveMembers)
 	adds := r.PostFormValue("add") != "" || form.Field(r, "name") != ""
 	if adds || r.PostForm.Has("waiting") { // "waiting" is the form that the confirmation page sends back
 		save = p.RequireReauth(save)
@@ -191,7 +191,7 @@ func (p *Pages) saveMembers(w http.ResponseWriter, r *http.Request, who *session
 
 	page := "/departments/" + d.ID + "/members"
 	if account == "" && len(warnings) > 0 {
-		return p.NotDone(w, r, page, strings.Join(warnings, " ")+" Any other changes were saved.")
+		return p.RedirectWithError(w, r, page, strings.Join(warnings, " ")+" Any other changes were saved.")
 	}
 	return p.DoneWithWarnings(w, r, page, message, warnings...)
 }
@@ -199,7 +199,7 @@ func (p *Pages) saveMembers(w http.ResponseWriter, r *http.Request, who *session
 // setSubscription changes whether an account is emailed about d. If that is refused, problem says why.
 func setSubscription(ctx context.Context, m adminops.Manager, d *desk.Department, account string, subscribe bool) (problem string, err error) {
 	var refusal form.ValidationError
-	if err := refusal.Take(m.SetQueueSubscription(ctx, account, d.ID, subscribe)); err != nil || refusal.Error == "" {
+	if err := refusal.CaptureError(m.SetQueueSubscription(ctx, account, d.ID, subscribe)); err != nil || refusal.Error == "" {
 		return "", err
 	}
 

@@ -122,10 +122,10 @@ func (p *Pages) SetPeriod(w http.ResponseWriter, r *http.Request, who *session.I
 // removePeriod removes stored, which has no number if it is gone already.
 func (p *Pages) removePeriod(w http.ResponseWriter, r *http.Request, who *session.Identity, d *desk.Department, stored desk.Period) error {
 	if stored.Number == 0 {
-		return p.Done(w, r, holidaysURL(d), "The period was removed.")
+		return p.RedirectWithSuccess(w, r, holidaysURL(d), "The period was removed.")
 	}
 	if p.IsStaleForm(r, who, form.Fingerprint(stored)) {
-		return p.NotDone(w, r, holidaysURL(d), "Nothing was removed: the period has changed since you opened it.")
+		return p.RedirectWithError(w, r, holidaysURL(d), "Nothing was removed: the period has changed since you opened it.")
 	}
 
 	err := p.FormManager(r, who).RemovePeriod(r.Context(), *d, stored.Number)

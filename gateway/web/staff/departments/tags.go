@@ -97,5 +97,5 @@ func (p *Pages) ChangeTags(w http.ResponseWriter, r *http.Request, who *session.
 	if err != nil {
 		return p.showTags(w, r, who, d, rename, err)
 	}
-	return p.Done(w, r, "/departments/"+d.ID+"/tags", message)
+	return p.RedirectWithSuccess(w, r, "/departments/"+d.ID+"/tags", message)
 }

@@ -157,7 +157,7 @@ func (p *Pages) ChangeSites(w http.ResponseWriter, r *http.Request, who *session
 	back := widgetPagePath(form.Field(r, "department"))
 	if site := r.PostFormValue("remove"); site != "" {
 		cmd := &desk.ChangeSites{Remove: []string{site}}
-		return p.Perform(w, r, who, cmd, back, site+" no longer shows the chat.")
+		return p.SubmitAndRedirect(w, r, who, cmd, back, site+" no longer shows the chat.")
 	}
 
 	typed := form.Field(r, "site")
@@ -166,7 +166,7 @@ func (p *Pages) ChangeSites(w http.ResponseWriter, r *http.Request, who *session
 		validationError := form.Invalid("Enter a website such as www.library.example, one at a time.", "site")
 		return p.showWidget(w, r, who, widgetData{Typed: typed}, validationError.Err())
 	}
-	return p.Perform(w, r, who, &desk.ChangeSites{Add: []string{site}}, back, site+" may show the chat.")
+	return p.SubmitAndRedirect(w, r, who, &desk.ChangeSites{Add: []string{site}}, back, site+" may show the chat.")
 }
 
 // widgetPagePath returns the path of a department's Widget page. "" means the default department.

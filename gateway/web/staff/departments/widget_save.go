@@ -57,7 +57,7 @@ func (p *Pages) SaveWidget(w http.ResponseWriter, r *http.Request, who *session.
 	}
 
 	const saved = "Saved. Your website shows the changes within a minute, if its embed code has “?for=”."
-	return p.Done(w, r, widgetPagePath(department), saved)
+	return p.RedirectWithSuccess(w, r, widgetPagePath(department), saved)
 }
 
 // applyWidgetOptions copies the valid options in values to w, and returns a validation error for the

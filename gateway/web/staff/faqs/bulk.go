@@ -23,7 +23,7 @@ func (p *Pages) ChangeFAQs(w http.ResponseWriter, r *http.Request, who *session.
 	back := parseFAQFilter(r.PostForm).With("page", "")
 	slugs := r.PostForm["faq"]
 	if len(slugs) == 0 || len(slugs) > faqsPerPage {
-		return p.Done(w, r, back, "Nothing was changed. Select up to "+wording.Count(faqsPerPage, "FAQ")+" first.")
+		return p.RedirectWithSuccess(w, r, back, "Nothing was changed. Select up to "+wording.Count(faqsPerPage, "FAQ")+" first.")
 	}
 
 	zone, err := p.reviewZone(r, who)
@@ -38,7 +38,7 @@ func (p *Pages) ChangeFAQs(w http.ResponseWriter, r *http.Request, who *session.
 			return err
 		}
 		if value == "" {
-			return p.NotDone(w, r, back, "Nothing was changed. Enter the new topic’s name.")
+			return p.RedirectWithError(w, r, back, "Nothing was changed. Enter the new topic’s name.")
 		}
 	}
 

@@ -87,7 +87,7 @@ func (p *Pages) RestoreFAQ(w http.ResponseWriter, r *http.Request, who *session.
 	if plan.LosesOrigin {
 		message += " Its imported ID or URL now leads to another FAQ, so it has no redirect."
 	}
-	return p.Done(w, r, "/faqs/"+plan.Slug, message)
+	return p.RedirectWithSuccess(w, r, "/faqs/"+plan.Slug, message)
 }
 
 // PurgeFAQ handles POST /deleted-faqs/{id}/delete.
@@ -95,7 +95,7 @@ func (p *Pages) PurgeFAQ(w http.ResponseWriter, r *http.Request, who *session.Id
 	if err := p.deletedFAQOps(who).Purge(r.Context(), deletedFAQID(r)); err != nil {
 		return p.explainDeletedFAQ(w, r, err)
 	}
-	return p.Done(w, r, deletedFAQsPath, "The FAQ was deleted for good.")
+	return p.RedirectWithSuccess(w, r, deletedFAQsPath, "The FAQ was deleted for good.")
 }
 
 // deletedFAQID returns the ID in the request path, or 0, which no deleted FAQ has.
@@ -113,9 +113,9 @@ func (p *Pages) deletedFAQOps(who *session.Identity) faqops.Ops {
 func (p *Pages) explainDeletedFAQ(w http.ResponseWriter, r *http.Request, err error) error {
 	switch {
 	case desk.IsNotFound(err):
-		return p.NotDone(w, r, deletedFAQsPath, "Nothing was changed. That FAQ has already been restored or deleted for good.")
+		return p.RedirectWithError(w, r, deletedFAQsPath, "Nothing was changed. That FAQ has already been restored or deleted for good.")
 	case session.Refusal(err, desk.Exists) != nil:
-		return p.NotDone(w, r, deletedFAQsPath, "Nothing was changed. Another FAQ has just taken its short name. Please try again.")
+		return p.RedirectWithError(w, r, deletedFAQsPath, "Nothing was changed. Another FAQ has just taken its short name. Please try again.")
 	}
 	return session.OrNoQuorum(err)
 }

@@ -53,8 +53,8 @@ type faqData struct {
 	phrasingsData
 }
 
-// FaqsPage handles GET /faqs.
-func (p *Pages) FaqsPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+// FAQsPage handles GET /faqs.
+func (p *Pages) FAQsPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	var data faqList
 	page := session.Page{Title: "FAQs", Section: "/faqs", Data: &data}
 	return p.Show(w, r, who, "faqs", page, func(rd desk.Reader) error {
@@ -80,8 +80,8 @@ func (p *Pages) searchFAQs(rd desk.Reader, question string, limit int) []string 
 	return slugs
 }
 
-// FaqPage handles GET /faqs/{slug}: the answer as patrons read it, and for leads the form.
-func (p *Pages) FaqPage(w http.ResponseWriter, r *http.Request, who *session.Identity, q *desk.FAQ) error {
+// FAQPage handles GET /faqs/{slug}: the answer as patrons read it, and for leads the form.
+func (p *Pages) FAQPage(w http.ResponseWriter, r *http.Request, who *session.Identity, q *desk.FAQ) error {
 	zone, err := p.reviewZone(r, who)
 	if err != nil {
 		return err

@@ -87,5 +87,5 @@ func (p *Pages) DeleteFAQHistory(w http.ResponseWriter, r *http.Request, who *se
 	if err := p.faqOps(r, who).DeleteHistory(r.Context(), q.Slug); err != nil {
 		return session.OrNoQuorum(err)
 	}
-	return p.Done(w, r, "/faqs/"+q.Slug, "The history was deleted.")
+	return p.RedirectWithSuccess(w, r, "/faqs/"+q.Slug, "The history was deleted.")
 }

@@ -31,7 +31,7 @@ type phrasingRow struct {
 	Text   string // proposed phrasing
 	Ticket bool   // Number refers to a ticket rather than a chat
 	Count  uint64 // how often it was searched for
-	When   session.FormatTime
+	When   session.DisplayTime
 	Full   bool // the FAQ has reached desk.MaxPhrasings
 }
 
@@ -162,7 +162,7 @@ func parsePhrasingSource(r *http.Request) desk.PhrasingSource {
 
 // faqsPath returns the form's "back" path if it is an FAQ page, and the Suggestions view otherwise.
 func faqsPath(r *http.Request) string {
-	u, err := url.Parse(session.OwnPath(r.PostFormValue("back")))
+	u, err := url.Parse(session.LocalPath(r.PostFormValue("back")))
 	if err != nil || !strings.HasPrefix(u.Path, "/faqs/") {
 		return suggestionsPath
 	}
@@ -177,10 +177,10 @@ func (p *Pages) AddPhrasing(w http.ResponseWriter, r *http.Request, who *session
 	case e == nil:
 		return p.finishPhrasingChange(w, r, err)
 	case e.Code == desk.Busy:
-		return p.NotDone(w, r, "/faqs/"+url.PathEscape(from.Slug), "Not added: "+phrasingsFullText)
+		return p.RedirectWithError(w, r, "/faqs/"+url.PathEscape(from.Slug), "Not added: "+phrasingsFullText)
 	}
 
-	return p.NotDone(w, r, faqsPath(r), "Not added: please enter a question of up to 500 characters.")
+	return p.RedirectWithError(w, r, faqsPath(r), "Not added: please enter a question of up to 500 characters.")
 }
 
 // Error messages for exceeding desk.MaxPhrasings.
@@ -205,7 +205,7 @@ const phrasingGoneText = "That question is no longer listed. A colleague handled
 // finishPhrasingChange redirects to the list, which offers to undo the change.
 func (p *Pages) finishPhrasingChange(w http.ResponseWriter, r *http.Request, err error) error {
 	if session.Refusal(err, desk.NotFound) != nil {
-		return p.NotDone(w, r, faqsPath(r), phrasingGoneText)
+		return p.RedirectWithError(w, r, faqsPath(r), phrasingGoneText)
 	}
 	if err != nil {
 		return err

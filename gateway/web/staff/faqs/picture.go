@@ -26,7 +26,7 @@ func (p *Pages) AddPicture(w http.ResponseWriter, r *http.Request, who *session.
 		return web.Invalid("file", "Browsers can’t show it. Save it as PNG, JPEG, GIF or WebP first.")
 	}
 
-	keep := up.Keep(who.Session)
+	keep := up.AttachmentCommand(who.Session)
 	if _, err := p.Do(r.Context(), who.Actor, desk.IdempotencyKey{}, keep); err != nil {
 		return files.UploadProblem(err)
 	}

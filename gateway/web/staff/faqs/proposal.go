@@ -195,7 +195,7 @@ func (p *Pages) ProposeFAQ(w http.ResponseWriter, r *http.Request, who *session.
 	if err != nil {
 		return p.showProposal(w, r, who, session.Explain(err, proposalError, desk.Invalid, desk.Exists, desk.Busy, desk.Ended))
 	}
-	return p.Done(w, r, draftsPath, "Your draft is waiting here for a lead to review it.")
+	return p.RedirectWithSuccess(w, r, draftsPath, "Your draft is waiting here for a lead to review it.")
 }
 
 func proposalError(e *desk.Error) form.ValidationError {

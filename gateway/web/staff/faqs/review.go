@@ -96,10 +96,10 @@ func (p *Pages) MarkFAQReviewed(w http.ResponseWriter, r *http.Request, who *ses
 	next := p.nextReview(zone)
 	err = faqops.Ops{Commit: p.AdminManager(who.Actor).Do}.SetReview(r.Context(), q.Slug, q.Owner, desk.TimeOf(next))
 	if session.Refusal(err, desk.NotAllowed) != nil {
-		return p.Done(w, r, "/faqs/"+q.Slug, "Nothing was changed. Only the FAQ’s owner or a lead of its library can mark it as reviewed.")
+		return p.RedirectWithSuccess(w, r, "/faqs/"+q.Slug, "Nothing was changed. Only the FAQ’s owner or a lead of its library can mark it as reviewed.")
 	}
 	if err != nil {
 		return err
 	}
-	return p.Done(w, r, "/faqs/"+q.Slug, "Reviewed. The next review is due on "+next.Format("2 January 2006")+".")
+	return p.RedirectWithSuccess(w, r, "/faqs/"+q.Slug, "Reviewed. The next review is due on "+next.Format("2 January 2006")+".")
 }

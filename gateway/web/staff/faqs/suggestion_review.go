@@ -29,7 +29,7 @@ func (p *Pages) ReviewSuggestion(w http.ResponseWriter, r *http.Request, who *se
 	case e.Field == desk.FieldSlug:
 		return p.showSuggestions(w, r, who, "That FAQ has been deleted. Please choose another.")
 	case e.Code == desk.NotFound:
-		return p.NotDone(w, r, next, phrasingGoneText)
+		return p.RedirectWithError(w, r, next, phrasingGoneText)
 	}
 	return err
 }
@@ -66,7 +66,7 @@ func (p *Pages) UndoSuggestion(w http.ResponseWriter, r *http.Request, who *sess
 	back := suggestionURL(r, suggestionID(source))
 	err := p.faqOps(r, who).RestoreSuggestion(r.Context(), source)
 	if session.Refusal(err, desk.NotFound) != nil {
-		return p.NotDone(w, r, back, "That can no longer be undone.")
+		return p.RedirectWithError(w, r, back, "That can no longer be undone.")
 	}
 	if err != nil {
 		return err

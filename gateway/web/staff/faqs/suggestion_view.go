@@ -19,7 +19,7 @@ type suggestionView struct {
 	ID, NextID string
 	Position   int // in the list, from 1
 
-	When           session.FormatTime
+	When           session.DisplayTime
 	Asked          []markedText
 	Reply, ReplyBy string
 

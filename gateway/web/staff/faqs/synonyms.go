@@ -70,5 +70,5 @@ func (p *Pages) SetSynonyms(w http.ResponseWriter, r *http.Request, who *session
 			return form.Invalid("The list is too long: the limit is 32,000 characters.", "text")
 		}, desk.Invalid))
 	}
-	return p.Done(w, r, "/synonyms", "The synonyms were saved. Searches use them from now on.")
+	return p.RedirectWithSuccess(w, r, "/synonyms", "The synonyms were saved. Searches use them from now on.")
 }

@@ -52,7 +52,7 @@ func (p *Pages) RenameTopic(w http.ResponseWriter, r *http.Request, who *session
 	back := filter.With("page", "")
 	name := form.Field(r, "name")
 	if name == "" || name == noValue {
-		return p.NotDone(w, r, back, "Nothing was changed. Enter the topic’s new name.")
+		return p.RedirectWithError(w, r, back, "Nothing was changed. Enter the topic’s new name.")
 	}
 
 	var scope topicScope
@@ -69,7 +69,7 @@ func (p *Pages) RenameTopic(w http.ResponseWriter, r *http.Request, who *session
 		return err
 	}
 	if len(scope.Editable) == 0 {
-		return p.NotDone(w, r, back, "Nothing was changed. None of the FAQs that you can edit has this topic.")
+		return p.RedirectWithError(w, r, back, "Nothing was changed. None of the FAQs that you can edit has this topic.")
 	}
 
 	name = cmp.Or(existing, name)
@@ -81,7 +81,7 @@ func (p *Pages) RenameTopic(w http.ResponseWriter, r *http.Request, who *session
 		return err
 	}
 	if len(result.changed) == 0 {
-		return p.NotDone(w, r, back, "Nothing was changed."+result.skipped())
+		return p.RedirectWithError(w, r, back, "Nothing was changed."+result.skipped())
 	}
 
 	from := "“" + wording.Truncate(scope.Name, 40) + "”"
@@ -94,7 +94,7 @@ func (p *Pages) RenameTopic(w http.ResponseWriter, r *http.Request, who *session
 	if scope.Locked > 0 {
 		message += " The old name stays on " + wording.Count(scope.Locked, "shared FAQ") + " that you can’t edit."
 	}
-	return p.Done(w, r, filter.With("topic", strings.ToLower(name)), message)
+	return p.RedirectWithSuccess(w, r, filter.With("topic", strings.ToLower(name)), message)
 }
 
 // findTopicFor returns a topic as it is already spelled in the help centres that show the changed

@@ -52,9 +52,9 @@ func (m ValidationError) Err() error {
 	return validationError{m}
 }
 
-// Take stores err in m and returns nil if it is a validation error. It returns other errors
+// CaptureError stores err in m and returns nil if it is a validation error. It returns other errors
 // unchanged.
-func (m *ValidationError) Take(err error) error {
+func (m *ValidationError) CaptureError(err error) error {
 	var x validationError
 	var manageErr *adminops.ValidationError
 	switch {

@@ -88,7 +88,7 @@ func (p *Pages) beginImport(
 		return p.showPlan(w, r, who, k, f, plan, formErr)
 	}
 
-	if err := plan.Apply(r.Context(), p.importDesk(who), func(int, int) {}); err != nil {
+	if err := plan.Apply(r.Context(), p.importerFor(who), func(int, int) {}); err != nil {
 		return session.OrNoQuorum(err)
 	}
 	return session.Redirect(w, r, k.Path)

@@ -48,9 +48,9 @@ const (
 	maxShownRemarks = 10
 )
 
-// importDesk returns an importer.Importer that acts as the user. Import commands are idempotent, so
+// importerFor returns an importer.Importer that acts as the user. Import commands are idempotent, so
 // they need no key.
-func (p *Pages) importDesk(who *session.Identity) *importer.Importer {
+func (p *Pages) importerFor(who *session.Identity) *importer.Importer {
 	return &importer.Importer{
 		Store:   p.Store,
 		Actor:   who.Actor,
@@ -123,7 +123,7 @@ func (p *Pages) withStagedPlan(
 func (p *Pages) planImport(
 	r *http.Request, who *session.Identity, k ImportKind, f *importer.File,
 ) (*importer.Plan, error) {
-	release, err := session.Acquire(r, p.importSem)
+	release, err := session.AcquireSemaphore(r, p.importSem)
 	if err != nil {
 		return nil, err
 	}
@@ -131,13 +131,13 @@ func (p *Pages) planImport(
 	f.Owner = session.SavedReplyOwner(r, who)
 	f.CopyPictures = r.PostFormValue("copy_pictures") != ""
 
-	plan, err := p.importDesk(who).Plan(r.Context(), k.kind, f)
+	plan, err := p.importerFor(who).Plan(r.Context(), k.kind, f)
 	if choices, added := form.WithPresetEncoding(f.Columns, err); added {
 		if _, err := f.Body.(*importer.Body).Seek(0, io.SeekStart); err != nil {
 			return nil, err
 		}
 		f.Columns = choices
-		plan, err = p.importDesk(who).Plan(r.Context(), k.kind, f)
+		plan, err = p.importerFor(who).Plan(r.Context(), k.kind, f)
 	}
 
 	if plan != nil {
@@ -289,7 +289,7 @@ func (p *Pages) maySkipPreview(r *http.Request, who *session.Identity, k ImportK
 		return k.kind != desk.ImportedChats
 	}
 
-	needed, err := p.ReauthForm(r, who, auth.NewAccess, "confirm")
+	needed, err := p.ReauthForm(r, who, auth.ChangeGrantsAccess, "confirm")
 	return err == nil && !needed.SignIn && !needed.Code
 }
 
@@ -308,7 +308,7 @@ func (p *Pages) stageFile(r *http.Request, who *session.Identity, f *importer.Fi
 		f.File, _, err = p.deps.Files.Put(r.Context(), body, f.Body.(*importer.Body).Size)
 	}
 	if err == nil {
-		err = p.importDesk(who).Keep(r.Context(), &f.Import)
+		err = p.importerFor(who).Keep(r.Context(), &f.Import)
 	}
 	if err != nil {
 		f.File = ""
@@ -325,7 +325,7 @@ func (p *Pages) ChangeImport(w http.ResponseWriter, r *http.Request, who *sessio
 		return err
 	}
 	if i == nil {
-		return p.Done(w, r, k.Path, "This file has already been imported or discarded.")
+		return p.RedirectWithSuccess(w, r, k.Path, "This file has already been imported or discarded.")
 	}
 
 	do := r.PostFormValue("do")
@@ -336,12 +336,12 @@ func (p *Pages) ChangeImport(w http.ResponseWriter, r *http.Request, who *sessio
 	i.Columns = form.ReadMapping(r)
 	if len(i.Columns) > desk.MaxImportMappings {
 		message := fmt.Sprintf("An import can have %d column and value choices. Please split the file.", desk.MaxImportMappings)
-		return p.NotDone(w, r, previewPath(r, k, i.ID), message)
+		return p.RedirectWithError(w, r, previewPath(r, k, i.ID), message)
 	}
 	if k.kind == desk.ImportedChats || k.kind == desk.ImportedQuestions {
 		applyImportOptions(r, i)
 	}
-	if err := p.importDesk(who).Keep(r.Context(), i); err != nil {
+	if err := p.importerFor(who).Keep(r.Context(), i); err != nil {
 		return err
 	}
 	if do != "import" {
@@ -373,7 +373,7 @@ func (p *Pages) applyImport(
 		_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(2 * importer.CopyTimeout))
 	}
 
-	d := p.importDesk(who)
+	d := p.importerFor(who)
 	if err := plan.Apply(r.Context(), d, func(int, int) {}); err != nil {
 		return session.OrNoQuorum(err)
 	}
@@ -391,7 +391,7 @@ func (p *Pages) applyImport(
 // importRow is a staged, running or finished import.
 type importRow struct {
 	ID, Name, By, Failed string
-	At                   session.FormatTime
+	At                   session.DisplayTime
 	Says                 string // status text
 	Waits, Works         bool   // staged; in progress
 	Passed, Count        uint64
@@ -432,7 +432,7 @@ func (p *Pages) importRows(rd desk.Reader, who *session.Identity, k ImportKind) 
 // UndoImport handles POST /import/KIND/{id}/undo, which undoes an import or discards a staged file.
 func (p *Pages) UndoImport(w http.ResponseWriter, r *http.Request, who *session.Identity, k ImportKind) error {
 	id := r.PathValue("id")
-	d := p.importDesk(who)
+	d := p.importerFor(who)
 	all, err := desk.Get(r.Context(), p, who.Actor, func(rd desk.Reader) []importer.AppliedImport {
 		return importer.Undoable(rd, k.kind, p.Now())
 	})
@@ -446,14 +446,14 @@ func (p *Pages) UndoImport(w http.ResponseWriter, r *http.Request, who *session.
 			if err != nil {
 				return err
 			}
-			return p.Done(w, r, k.Path, message)
+			return p.RedirectWithSuccess(w, r, k.Path, message)
 		}
 	}
 
 	_, err = d.Do(r.Context(), &desk.UndoImport{ID: id})
 	if session.Refusal(err, desk.NotFound, desk.NotAllowed) != nil {
 		message := "Nothing was undone. The import is more than a day old, or has already been undone."
-		return p.Done(w, r, k.Path, message)
+		return p.RedirectWithSuccess(w, r, k.Path, message)
 	}
 	if err != nil {
 		return err

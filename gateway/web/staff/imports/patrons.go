@@ -22,7 +22,7 @@ type patronsData struct {
 	Other  bool   // the user may not replace the directory
 	Shared bool   // the desk has several libraries and the user is an admin
 	Count  uint64 // number of entries
-	At     session.FormatTime
+	At     session.DisplayTime
 	By     string // who imported it; "" if through the CLI
 }
 

@@ -96,7 +96,7 @@ func (p *Pages) SetColleague(w http.ResponseWriter, r *http.Request, who *sessio
 		return p.showColleagues(w, r, who, l, colleaguesData{Form: f}, err)
 	}
 
-	return p.Done(w, r, "/libraries/"+l.ID+"/people", strings.TrimSpace(member.Name+" was updated. "+effects))
+	return p.RedirectWithSuccess(w, r, "/libraries/"+l.ID+"/people", strings.TrimSpace(member.Name+" was updated. "+effects))
 }
 
 // DisableColleague handles POST /libraries/{id}/people/{account}/disable.
@@ -121,5 +121,5 @@ func (p *Pages) AddColleague(w http.ResponseWriter, r *http.Request, who *sessio
 		return p.showColleagues(w, r, who, l, colleaguesData{Link: x.Link, Form: adminops.Person{Role: f.Role}}, nil)
 	}
 	message := member.Name + " was added. An invitation is on its way to " + x.Sent + "."
-	return p.Done(w, r, "/libraries/"+l.ID+"/people", message)
+	return p.RedirectWithSuccess(w, r, "/libraries/"+l.ID+"/people", message)
 }

@@ -45,10 +45,10 @@ func (p *Pages) readIdentities(rd desk.Reader, member *desk.Staff, data *personD
 	}
 }
 
-// SeparateIdentity handles POST /people/{account}/separate. It unlinks the identity named by "issuer" and
+// UnlinkIdentity handles POST /people/{account}/separate. It unlinks the identity named by "issuer" and
 // "id". Without them, it unlinks the OIDC identity or, if "directory" is set, the LDAP identity.
 // person=wrong states that its user is not the account's owner, and needs no identity.
-func (p *Pages) SeparateIdentity(
+func (p *Pages) UnlinkIdentity(
 	w http.ResponseWriter, r *http.Request, who *session.Identity, member *desk.Staff,
 ) error {
 	x := adminops.Unlink{
@@ -67,14 +67,14 @@ func (p *Pages) SeparateIdentity(
 	case !directory && provider != nil:
 		x.Issuer = provider.Issuer()
 	default:
-		return p.NotDone(w, r, page, "These accounts were already unlinked.")
+		return p.RedirectWithError(w, r, page, "These accounts were already unlinked.")
 	}
 
 	outcome, err := p.FormManager(r, who).Unlink(r.Context(), x)
 	if err != nil {
 		return p.NothingChanged(w, r, page, err)
 	}
-	return p.Done(w, r, page, outcome)
+	return p.RedirectWithSuccess(w, r, page, outcome)
 }
 
 // usernameConflictRow is an LDAP or single sign-on user who may own a local account.
@@ -120,8 +120,8 @@ func (p *Pages) ResolveUsernameConflict(w http.ResponseWriter, r *http.Request, 
 	case err != nil:
 		return p.NothingChanged(w, r, "/people", err)
 	case same:
-		return p.Done(w, r, "/people", outcome)
+		return p.RedirectWithSuccess(w, r, "/people", outcome)
 	}
 
-	return p.Done(w, r, "/people/"+url.PathEscape(account), outcome)
+	return p.RedirectWithSuccess(w, r, "/people/"+url.PathEscape(account), outcome)
 }

@@ -167,7 +167,7 @@ func (p *Pages) AddPerson(w http.ResponseWriter, r *http.Request, who *session.I
 	case err != nil:
 		return p.showPeople(w, r, who, f, err)
 	case r.PostFormValue("invite") == "":
-		return p.Done(w, r, "/people/"+member.Account, member.Name+" was added. Invite them when you are ready.")
+		return p.RedirectWithSuccess(w, r, "/people/"+member.Account, member.Name+" was added. Invite them when you are ready.")
 	}
 
 	return p.sendInvitation(w, r, who, member.Account)

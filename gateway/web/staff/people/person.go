@@ -111,7 +111,7 @@ func (p *Pages) SetPerson(w http.ResponseWriter, r *http.Request, who *session.I
 	if member.Disabled {
 		text = changed.Name + " can sign in again, and their device passwords work again."
 	}
-	return p.Done(w, r, "/people/"+member.Account, strings.TrimSpace(text+" "+effects))
+	return p.RedirectWithSuccess(w, r, "/people/"+member.Account, strings.TrimSpace(text+" "+effects))
 }
 
 // DisablePerson handles POST /people/{account}/disable.
@@ -131,10 +131,10 @@ func (p *Pages) disable(w http.ResponseWriter, r *http.Request, who *session.Ide
 	case err != nil:
 		return p.NothingChanged(w, r, page, err)
 	case previous.Disabled:
-		return p.Done(w, r, page, previous.Name+" can’t sign in until an admin enables the account.")
+		return p.RedirectWithSuccess(w, r, page, previous.Name+" can’t sign in until an admin enables the account.")
 	}
 	message := previous.Name + " is signed out everywhere and can't sign in. Their chats are back in the queue."
-	return p.Done(w, r, page, strings.TrimSpace(message+" "+effects))
+	return p.RedirectWithSuccess(w, r, page, strings.TrimSpace(message+" "+effects))
 }
 
 // InvitePerson handles POST /people/{account}/invite: a link for the first sign-in, or, with
@@ -163,7 +163,7 @@ func (p *Pages) sendInvitation(w http.ResponseWriter, r *http.Request, who *sess
 	case err != nil:
 		return p.NothingChanged(w, r, page, err)
 	case invitation.OnItsWay():
-		return p.Done(w, r, page, what+" is on its way to "+invitation.Sent+".")
+		return p.RedirectWithSuccess(w, r, page, what+" is on its way to "+invitation.Sent+".")
 	case invitation.Sent != "":
 		why = what + " is waiting to be emailed to " + invitation.Sent + ", but outgoing email is stalled: " +
 			invitation.Problem + ". You can also give them this link."
@@ -176,14 +176,14 @@ func (p *Pages) sendInvitation(w http.ResponseWriter, r *http.Request, who *sess
 	return p.showPerson(w, r, who, account, personData{Link: invitation.Link, Why: why}, nil)
 }
 
-// EndTwoFactorOf handles POST /people/{account}/second-step, with which an admin resets two-factor
+// ResetTwoFactor handles POST /people/{account}/second-step, with which an admin resets two-factor
 // authentication for a user who has lost both phone and recovery codes.
-func (p *Pages) EndTwoFactorOf(
+func (p *Pages) ResetTwoFactor(
 	w http.ResponseWriter, r *http.Request, who *session.Identity, member *desk.Staff,
 ) error {
 	if member.Account == who.Account {
-		return p.NotDone(w, r, session.TwoFactorPath, "Use this page to turn off your own two-factor authentication.")
+		return p.RedirectWithError(w, r, session.TwoFactorPath, "Use this page to turn off your own two-factor authentication.")
 	}
 	message := member.Name + " signs in with only a password until they set up two-factor authentication again."
-	return p.Perform(w, r, who, &desk.RemoveSecondFactor{Account: member.Account}, "/people/"+member.Account, message)
+	return p.SubmitAndRedirect(w, r, who, &desk.RemoveSecondFactor{Account: member.Account}, "/people/"+member.Account, message)
 }

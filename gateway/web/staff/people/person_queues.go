@@ -15,5 +15,5 @@ func (p *Pages) SetPersonQueues(w http.ResponseWriter, r *http.Request, who *ses
 	if err != nil {
 		return p.NothingChanged(w, r, "/people/"+member.Account, err)
 	}
-	return p.Done(w, r, "/people/"+member.Account, "Email notifications saved for "+member.Name+".")
+	return p.RedirectWithSuccess(w, r, "/people/"+member.Account, "Email notifications saved for "+member.Name+".")
 }

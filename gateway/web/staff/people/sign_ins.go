@@ -132,7 +132,7 @@ func describeMembers(accounts []string, denied int) string {
 
 // describeGrants returns the role and departments that a group grants, or "".
 func (p *Pages) describeGrants(group string, departments []desk.DepartmentView) string {
-	role, ids := p.Rules().Gives(group)
+	role, ids := p.Rules().GrantsOfGroup(group)
 	var grants []string
 	if role != 0 {
 		grants = append(grants, role.String())

@@ -22,7 +22,7 @@ type externalXMPPSection struct {
 // confirmation.
 type pendingXMPPLink struct {
 	Account, Name, Address string
-	Since                  session.FormatTime
+	Since                  session.DisplayTime
 }
 
 func (p *Pages) externalXMPPSection(rd desk.Reader) (l externalXMPPSection) {
@@ -64,5 +64,5 @@ func (p *Pages) SetAddress(w http.ResponseWriter, r *http.Request, who *session.
 	if err != nil {
 		return p.showPerson(w, r, who, member.Account, personData{Typed: typed}, err)
 	}
-	return p.Done(w, r, page, "Chats ring for "+member.Name+" at "+address+".")
+	return p.RedirectWithSuccess(w, r, page, "Chats ring for "+member.Name+" at "+address+".")
 }

@@ -27,7 +27,7 @@ type auditData struct {
 }
 
 type auditRow struct {
-	At             session.FormatTime
+	At             session.DisplayTime
 	By, What, Link string
 	Changes        []string
 }

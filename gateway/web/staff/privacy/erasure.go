@@ -184,7 +184,7 @@ func (p *Pages) Erase(w http.ResponseWriter, r *http.Request, who *session.Ident
 		message := fmt.Sprintf("There are %d records now. Please type that number.", e.Tally.Records())
 		err = form.Invalid(message, "records").Err()
 	} else {
-		err = p.Prove(w, r, who, auth.OwnSignIn, "password")
+		err = p.VerifyReauth(w, r, who, auth.ChangeOwnCredentials, "password")
 	}
 
 	if err != nil {
@@ -200,7 +200,7 @@ func (p *Pages) Erase(w http.ResponseWriter, r *http.Request, who *session.Ident
 	if e.InAuditLog && !e.RecordsAuditLog { // its page cannot say so
 		message += " " + wording.AuditLogKept
 	}
-	return p.Done(w, r, fmt.Sprint("/erase/", id), message)
+	return p.RedirectWithSuccess(w, r, fmt.Sprint("/erase/", id), message)
 }
 
 // ErasurePage handles GET /erase/{id}, which shows an erasure's progress and the copies that it

@@ -26,7 +26,7 @@ func (p *Pages) SetFeed(w http.ResponseWriter, r *http.Request, who *session.Ide
 		return err
 	}
 	if secret == "" {
-		return p.Done(w, r, "/rota", "Your calendar link was revoked and no longer works.")
+		return p.RedirectWithSuccess(w, r, "/rota", "Your calendar link was revoked and no longer works.")
 	}
 
 	address := p.URL() + "/calendar/" + who.Account + "/" + secret + "/shifts.ics"

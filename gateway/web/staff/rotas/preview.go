@@ -95,7 +95,7 @@ func (p *Pages) PreviewRota(w http.ResponseWriter, r *http.Request, who *session
 	}
 
 	var wrong form.ValidationError
-	if err := wrong.Take(err); err != nil {
+	if err := wrong.CaptureError(err); err != nil {
 		return err
 	}
 	if strings.Contains(r.Header.Get("Accept"), "application/json") {
@@ -109,8 +109,8 @@ func (p *Pages) PreviewRota(w http.ResponseWriter, r *http.Request, who *session
 	return p.showRota(w, r, who, data, form.Invalid(wrong.Error, wrong.Field).Err())
 }
 
-// RotaToChange loads the rota named in the request path and checks that the user may edit it.
-func (p *Pages) RotaToChange(r *http.Request, who *session.Identity) (*desk.Rota, error) {
+// LoadEditableRota loads the rota named in the request path and checks that the user may edit it.
+func (p *Pages) LoadEditableRota(r *http.Request, who *session.Identity) (*desk.Rota, error) {
 	schedule, err := session.Read(p.Service, r, who, desk.Reader.Rota, r.PathValue("id"))
 	if err == nil && !who.Manages(schedule.Department) {
 		err = &desk.Error{Code: desk.NotAllowed}

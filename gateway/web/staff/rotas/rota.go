@@ -282,7 +282,7 @@ func (p *Pages) ImportRota(w http.ResponseWriter, r *http.Request, who *session.
 	}
 
 	var wrong form.ValidationError
-	if err := wrong.Take(err); err != nil {
+	if err := wrong.CaptureError(err); err != nil {
 		return err
 	}
 	if wrong.Error != "" {
@@ -290,7 +290,7 @@ func (p *Pages) ImportRota(w http.ResponseWriter, r *http.Request, who *session.
 		return p.showRota(w, r, who, data, form.Invalid(wrong.Error, "file").Err())
 	}
 	message := "Rota imported: " + summarizeRotaImport(imported) + formatRotaWarnings(imported)
-	return p.Done(w, r, rotaPath(r, schedule.Department), message)
+	return p.RedirectWithSuccess(w, r, rotaPath(r, schedule.Department), message)
 }
 
 // formatRotaWarnings describes the first three lines that could not be parsed, and counts the rest.

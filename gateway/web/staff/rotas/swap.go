@@ -145,5 +145,5 @@ func (p *Pages) SwapShift(w http.ResponseWriter, r *http.Request, who *session.I
 	if a.Refused != nil || a.Reply.Seq == 0 {
 		return refuse(form.Invalid(a.OnPage(), "swap").Err())
 	}
-	return p.Done(w, r, rotaPath(r, department), a.OnPage())
+	return p.RedirectWithSuccess(w, r, rotaPath(r, department), a.OnPage())
 }

@@ -61,7 +61,7 @@ func TestLinkAccounts(t *testing.T) {
 	u.claims = map[string]any{"preferred_username": "maya.ito@university.example", "name": "Maya Ito"}
 	ana := u.As("ana")
 	ana.Get("/devices").AssertContains(t, http.StatusOK, "Link your university account")
-	sent := ana.Get(session.JoinPath)
+	sent := ana.Get(session.LinkProviderPath)
 	if !strings.Contains(sent.Location(), "prompt=login") {
 		t.Errorf("redirect for linking = %s, want prompt=login", sent.Location())
 	}
@@ -70,15 +70,15 @@ func TestLinkAccounts(t *testing.T) {
 	ana.Get("/devices").AssertContains(t, http.StatusOK, "Link your university account") // nothing has happened yet
 
 	offer := form.Value("offer")
-	ana.Post(session.JoinPath+"/now", "offer", offer, "confirm", "wrong").AssertContains(t, http.StatusUnprocessableEntity, "isn’t your password", "Maya Ito")
-	u.As("rosa").PostAndFollow(session.JoinPath+"/now", "offer", offer, "confirm", stafftest.Password).AssertContains(t, http.StatusOK, "Nothing was linked; please start again")
-	ana.PostAndFollow(session.JoinPath+"/now", "offer", "x"+offer, "confirm", stafftest.Password).AssertContains(t, http.StatusOK, "Nothing was linked")
+	ana.Post(session.LinkProviderPath+"/now", "offer", offer, "confirm", "wrong").AssertContains(t, http.StatusUnprocessableEntity, "isn’t your password", "Maya Ito")
+	u.As("rosa").PostAndFollow(session.LinkProviderPath+"/now", "offer", offer, "confirm", stafftest.Password).AssertContains(t, http.StatusOK, "Nothing was linked; please start again")
+	ana.PostAndFollow(session.LinkProviderPath+"/now", "offer", "x"+offer, "confirm", stafftest.Password).AssertContains(t, http.StatusOK, "Nothing was linked")
 	secret, _ := enrol(ana)
-	form = u.authenticate(ana, ana.Get(session.JoinPath))
+	form = u.authenticate(ana, ana.Get(session.LinkProviderPath))
 	form.AssertContains(t, http.StatusOK, "Code from your app")
 	offer = form.Value("offer")
-	ana.Post(session.JoinPath+"/now", "offer", offer, "confirm", stafftest.Password, "present", "000000").AssertContains(t, http.StatusUnprocessableEntity, "That code isn’t right")
-	ana.PostAndFollow(session.JoinPath+"/now", "offer", offer, "confirm", stafftest.Password, "present", codeAt(u.Library, secret, 30*time.Second)).
+	ana.Post(session.LinkProviderPath+"/now", "offer", offer, "confirm", stafftest.Password, "present", "000000").AssertContains(t, http.StatusUnprocessableEntity, "That code isn’t right")
+	ana.PostAndFollow(session.LinkProviderPath+"/now", "offer", offer, "confirm", stafftest.Password, "present", codeAt(u.Library, secret, 30*time.Second)).
 		AssertContains(t, http.StatusOK, "Accounts linked.", "maya.ito@university.example is linked to this account")
 
 	v := u.Visit()
@@ -89,7 +89,7 @@ func TestLinkAccounts(t *testing.T) {
 
 	// Nobody else gets it, and an admin separates the two.
 	rosa := u.As("rosa")
-	rosa.PostAndFollow(session.JoinPath+"/now", "offer", u.authenticate(rosa, rosa.Get(session.JoinPath)).Value("offer"), "confirm", stafftest.Password).
+	rosa.PostAndFollow(session.LinkProviderPath+"/now", "offer", u.authenticate(rosa, rosa.Get(session.LinkProviderPath)).Value("offer"), "confirm", stafftest.Password).
 		AssertContains(t, http.StatusOK, "is linked to another account here")
 	rosa.Get("/people/ana").AssertContains(t, http.StatusOK, "maya.ito@university.example is linked to this account")
 	rosa.PostAndFollow("/people/ana/separate").AssertContains(t, http.StatusOK, "no longer signs Maya Ito in") // names come from the university
@@ -98,13 +98,13 @@ func TestLinkAccounts(t *testing.T) {
 	}
 
 	// Signing out during the flow cancels the linking.
-	form = u.authenticate(rosa, rosa.Get(session.JoinPath))
+	form = u.authenticate(rosa, rosa.Get(session.LinkProviderPath))
 	u.DoAsAdmin(&desk.Expire{})
 	if err := u.Store.Advance(11 * time.Minute); err != nil {
 		t.Fatal(err)
 	}
-	rosa.PostAndFollow(session.JoinPath+"/now", "offer", form.Value("offer"), "confirm", stafftest.Password).AssertContains(t, http.StatusOK, "That took too long")
-	sent = rosa.Get(session.JoinPath)
+	rosa.PostAndFollow(session.LinkProviderPath+"/now", "offer", form.Value("offer"), "confirm", stafftest.Password).AssertContains(t, http.StatusOK, "That took too long")
+	sent = rosa.Get(session.LinkProviderPath)
 	rosa.Post("/sign-out")
 	u.authenticate(rosa, sent).AssertContains(t, http.StatusUnprocessableEntity, "You were signed out of this desk in the meantime")
 }
@@ -242,7 +242,7 @@ func TestLinkingNamesLostDepartments(t *testing.T) {
 
 	for group, want := range map[string]bool{"it": true, "desk": false} {
 		u.claims = map[string]any{"preferred_username": "ana", "groups": []string{group}}
-		page := u.authenticate(ana, ana.Get(session.JoinPath)).Text()
+		page := u.authenticate(ana, ana.Get(session.LinkProviderPath)).Text()
 		if strings.Contains(page, "removes you from Reference") != want {
 			t.Errorf("group %s: got %q, want a warning = %t", group, page, want)
 		}

@@ -14,8 +14,8 @@ import (
 // DirectoryAccount is the user-facing term for an LDAP identity.
 const DirectoryAccount = "directory account"
 
-// JoinDirectoryPath is the form for linking an account to an LDAP identity.
-const JoinDirectoryPath = "/devices/directory"
+// LinkDirectoryPath is the form for linking an account to an LDAP identity.
+const LinkDirectoryPath = "/devices/directory"
 
 type linkDirectoryData struct {
 	form.ValidationError
@@ -23,8 +23,8 @@ type linkDirectoryData struct {
 	Roles bool   // roles are derived from directory groups
 }
 
-// JoinDirectoryPage handles GET /devices/directory.
-func (s *Service) JoinDirectoryPage(w http.ResponseWriter, r *http.Request, who *Identity) error {
+// LinkDirectoryPage handles GET /devices/directory.
+func (s *Service) LinkDirectoryPage(w http.ResponseWriter, r *http.Request, who *Identity) error {
 	return s.showLinkDirectory(w, r, who, who.Account, nil)
 }
 
@@ -45,24 +45,24 @@ func (s *Service) showLinkDirectory(
 	})
 }
 
-// JoinDirectory handles POST /devices/directory. Linking requires the passwords of both accounts.
-func (s *Service) JoinDirectory(w http.ResponseWriter, r *http.Request, who *Identity) error {
+// LinkDirectory handles POST /devices/directory. Linking requires the passwords of both accounts.
+func (s *Service) LinkDirectory(w http.ResponseWriter, r *http.Request, who *Identity) error {
 	attempt := auth.WebAttempt{
 		Username: form.Field(r, "login"),
 		Password: r.PostFormValue("theirs"),
 		From:     s.Server.Address(r),
 	}
 
-	if err := s.Prove(w, r, who, auth.OwnSignIn, "confirm"); err != nil {
+	if err := s.VerifyReauth(w, r, who, auth.ChangeOwnCredentials, "confirm"); err != nil {
 		return s.showLinkDirectory(w, r, who, attempt.Username, err)
 	}
 
-	err := s.Accounts.JoinDirectory(r.Context(), who.Account, attempt)
+	err := s.Accounts.LinkDirectory(r.Context(), who.Account, attempt)
 	if err == nil {
-		return s.Done(w, r, "/devices", "Accounts linked. You can now sign in with your "+DirectoryAccount+" as well.")
+		return s.RedirectWithSuccess(w, r, "/devices", "Accounts linked. You can now sign in with your "+DirectoryAccount+" as well.")
 	}
-	if e := auth.Refused(err); e != nil {
-		return s.NotDone(w, r, "/devices", linkRefusalText(e, DirectoryAccount))
+	if e := auth.AsRefusal(err); e != nil {
+		return s.RedirectWithError(w, r, "/devices", linkRefusalText(e, DirectoryAccount))
 	}
 
 	wrong := form.Invalid("That username and password don’t match a staff account in the directory. Nothing was linked.", "theirs")

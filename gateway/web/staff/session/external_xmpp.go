@@ -17,7 +17,7 @@ type ExternalXMPPAccount struct {
 	Bot     string // JID of the bot, whose subscription request the user must accept
 	State   desk.PresenceSubscription
 	Match   desk.AddressState // whether the JID is confirmed as theirs
-	Since   FormatTime        // when they first wrote, if awaiting confirmation
+	Since   DisplayTime       // when they first wrote, if awaiting confirmation
 	Only    bool              // the built-in XMPP server is disabled
 }
 

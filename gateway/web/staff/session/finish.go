@@ -14,7 +14,7 @@ func (s *Service) Finish(w http.ResponseWriter, r *http.Request, page, message s
 	if err != nil {
 		return s.NothingChanged(w, r, page, err)
 	}
-	return s.Done(w, r, page, message)
+	return s.RedirectWithSuccess(w, r, page, message)
 }
 
 // FinishDelete redirects to page after a deletion. NotFound counts as success.
@@ -22,15 +22,15 @@ func (s *Service) FinishDelete(w http.ResponseWriter, r *http.Request, page, mes
 	if err != nil && Refusal(err, desk.NotFound) == nil {
 		return OrNoQuorum(err)
 	}
-	return s.Done(w, r, page, message)
+	return s.RedirectWithSuccess(w, r, page, message)
 }
 
-// DoneWithWarnings is like Done, for a form that was saved but may not say what the user meant.
+// DoneWithWarnings is like RedirectWithSuccess, for a form that was saved but may not say what the user meant.
 // Empty warnings are ignored.
 func (s *Service) DoneWithWarnings(w http.ResponseWriter, r *http.Request, page, message string, warnings ...string) error {
 	warning := strings.TrimSpace(strings.Join(warnings, " "))
 	if warning == "" {
-		return s.Done(w, r, page, message)
+		return s.RedirectWithSuccess(w, r, page, message)
 	}
-	return s.NotDone(w, r, page, message+" "+warning)
+	return s.RedirectWithError(w, r, page, message+" "+warning)
 }

@@ -23,25 +23,25 @@ const (
 	maxFlashBytes = 600 // bytes of text
 )
 
-// Say sets a success flash message.
-func (s *Service) Say(w http.ResponseWriter, r *http.Request, text string) {
+// FlashSuccess sets a success flash message.
+func (s *Service) FlashSuccess(w http.ResponseWriter, r *http.Request, text string) {
 	s.setFlash(w, r, "+", text)
 }
 
-// Warn sets an error flash message.
-func (s *Service) Warn(w http.ResponseWriter, r *http.Request, text string) {
+// FlashError sets an error flash message.
+func (s *Service) FlashError(w http.ResponseWriter, r *http.Request, text string) {
 	s.setFlash(w, r, "-", text)
 }
 
-// Done redirects with a success flash message.
-func (s *Service) Done(w http.ResponseWriter, r *http.Request, to, text string) error {
-	s.Say(w, r, text)
+// RedirectWithSuccess redirects with a success flash message.
+func (s *Service) RedirectWithSuccess(w http.ResponseWriter, r *http.Request, to, text string) error {
+	s.FlashSuccess(w, r, text)
 	return Redirect(w, r, to)
 }
 
-// NotDone redirects with an error flash message.
-func (s *Service) NotDone(w http.ResponseWriter, r *http.Request, to, text string) error {
-	s.Warn(w, r, text)
+// RedirectWithError redirects with an error flash message.
+func (s *Service) RedirectWithError(w http.ResponseWriter, r *http.Request, to, text string) error {
+	s.FlashError(w, r, text)
 	return Redirect(w, r, to)
 }
 
@@ -49,10 +49,10 @@ func (s *Service) NotDone(w http.ResponseWriter, r *http.Request, to, text strin
 // returned unchanged.
 func (s *Service) NothingChanged(w http.ResponseWriter, r *http.Request, to string, err error) error {
 	var wrong form.ValidationError
-	if err := wrong.Take(err); err != nil {
+	if err := wrong.CaptureError(err); err != nil {
 		return err
 	}
-	return s.NotDone(w, r, to, "Nothing was changed. "+wrong.Error)
+	return s.RedirectWithError(w, r, to, "Nothing was changed. "+wrong.Error)
 }
 
 func (s *Service) setFlash(w http.ResponseWriter, r *http.Request, kind, text string) {

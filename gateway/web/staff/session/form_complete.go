@@ -8,16 +8,16 @@ import (
 	"refdesk/gateway/web"
 )
 
-// codeOutdatedForm is the problem code for a form that Complete has refused.
+// codeOutdatedForm is the problem code for a form that RequireFields has refused.
 const codeOutdatedForm = "outdated-form"
 
 // Fields returns the names that the current page always submits with a request's form. Browsers omit
 // unticked checkboxes and disabled controls, so those are never among them.
 type Fields func(r *http.Request, who *Identity) []string
 
-// Complete refuses a parsed form that lacks one of its fields, and otherwise calls h. Such a form comes
+// RequireFields refuses a parsed form that lacks one of its fields, and otherwise calls h. Such a form comes
 // from a page of an earlier release, and saving it would clear the values that the page doesn't know.
-func Complete(fields Fields, h Handler) Handler {
+func RequireFields(fields Fields, h Handler) Handler {
 	return func(w http.ResponseWriter, r *http.Request, who *Identity) error {
 		for _, name := range fields(r, who) {
 			if !r.PostForm.Has(name) {

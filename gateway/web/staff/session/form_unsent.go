@@ -56,7 +56,7 @@ func unsentFormOf(r *http.Request, p *web.Problem) *unsentForm {
 	return unsent
 }
 
-// typedTexts returns the free text of a form that Complete has refused, for the user to copy.
+// typedTexts returns the free text of a form that RequireFields has refused, for the user to copy.
 func typedTexts(r *http.Request, p *web.Problem) (texts []unsentField) {
 	if p.Code != codeOutdatedForm || len(r.PostForm) > maxUnsentFields {
 		return nil

@@ -21,9 +21,9 @@ import (
 // mounted for Anybody.
 type Handler func(w http.ResponseWriter, r *http.Request, who *Identity) error
 
-// With returns a Handler that loads a record with find and passes it to h. find is responsible for
+// WithRecord returns a Handler that loads a record with find and passes it to h. find is responsible for
 // checking that the user may access the record.
-func With[T any](
+func WithRecord[T any](
 	find func(*http.Request, *Identity) (T, error), h func(http.ResponseWriter, *http.Request, *Identity, T) error,
 ) Handler {
 	return func(w http.ResponseWriter, r *http.Request, who *Identity) error {
@@ -41,7 +41,7 @@ type NumberHandler func(w http.ResponseWriter, r *http.Request, who *Identity, n
 // Number returns a Handler that passes the named path parameter to h, or responds with 404 if it is
 // not a number.
 func Number(name string, h NumberHandler) Handler {
-	return With(func(r *http.Request, _ *Identity) (uint64, error) { return form.PathNumber(r, name) }, h)
+	return WithRecord(func(r *http.Request, _ *Identity) (uint64, error) { return form.PathNumber(r, name) }, h)
 }
 
 // ParsedForm parses the body of a form before it calls h.
@@ -94,7 +94,7 @@ func (s *Service) guard(minRole desk.Role, handle Handler) http.HandlerFunc {
 			err = Redirect(w, r, TwoFactorPath)
 		case enrolFirst:
 			err = web.NewProblem(http.StatusForbidden, web.CodeForbidden, "Please set up two-factor authentication first.")
-		case r.Method == http.MethodPost && !s.Server.Encrypted(r) && !s.plainLoopback(r):
+		case r.Method == http.MethodPost && !s.Server.UsesTLS(r) && !s.plainLoopback(r):
 			advice, line := s.Server.Proxy(r)
 			err = web.NewProblem(http.StatusForbidden, web.CodeForbidden, strings.TrimSpace(
 				"This connection is not encrypted, so nothing can be sent over it. Please open the page with https. "+advice+" "+line))
@@ -140,8 +140,8 @@ func signInURL(r *http.Request) string {
 	return "/sign-in?next=" + url.QueryEscape(r.URL.RequestURI())
 }
 
-// OwnPath returns next if it is a local path, and "/" otherwise. It prevents open redirects.
-func OwnPath(next string) string {
+// LocalPath returns next if it is a local path, and "/" otherwise. It prevents open redirects.
+func LocalPath(next string) string {
 	u, err := url.Parse(next)
 	local := err == nil && !u.IsAbs() && u.Host == "" && u.User == nil
 	rooted := strings.HasPrefix(next, "/") && !strings.HasPrefix(next, "//")

@@ -17,9 +17,9 @@ import (
 	"refdesk/gateway/web/staff/form"
 )
 
-// JoinPath starts linking an account to an OIDC identity. The confirmation form is posted to
-// JoinPath + "/now".
-const JoinPath = "/devices/provider"
+// LinkProviderPath starts linking an account to an OIDC identity. The confirmation form is posted to
+// LinkProviderPath + "/now".
+const LinkProviderPath = "/devices/provider"
 
 // linkOfferTTL is how long the confirmation form is valid.
 const linkOfferTTL = 10 * time.Minute
@@ -40,10 +40,10 @@ type linkAccountData struct {
 	Leaves   string // the user's departments that those groups do not grant
 }
 
-// StartJoin handles GET /devices/provider, which redirects to the OIDC provider to choose the
+// StartProviderLink handles GET /devices/provider, which redirects to the OIDC provider to choose the
 // identity to link. It uses GET because the CSP's form-action blocks cross-site redirects from
 // forms. It changes nothing by itself.
-func (s *Service) StartJoin(w http.ResponseWriter, r *http.Request, who *Identity) error {
+func (s *Service) StartProviderLink(w http.ResponseWriter, r *http.Request, who *Identity) error {
 	return s.redirectToProvider(w, r, oidcState{Next: "/devices", Join: who.Account, Choose: true})
 }
 
@@ -110,9 +110,9 @@ func departmentsLost(r desk.Reader, owner string, x *desk.AdmitIdentity) (string
 	return strings.Join(names, ", "), nil
 }
 
-// Join handles POST /devices/provider/now, which links the confirmed identity. It requires the
+// LinkProvider handles POST /devices/provider/now, which links the confirmed identity. It requires the
 // local account's password and second factor.
-func (s *Service) Join(w http.ResponseWriter, r *http.Request, who *Identity) error {
+func (s *Service) LinkProvider(w http.ResponseWriter, r *http.Request, who *Identity) error {
 	provider := s.Provider()
 	if provider == nil {
 		return PageNotFound()
@@ -120,30 +120,30 @@ func (s *Service) Join(w http.ResponseWriter, r *http.Request, who *Identity) er
 
 	var offer linkOffer
 	if json.Unmarshal([]byte(s.Open(who, "join", r.PostFormValue("offer"))), &offer) != nil || offer.Command == nil {
-		return s.NotDone(w, r, "/devices", "That took too long. Nothing was linked; please start again.")
+		return s.RedirectWithError(w, r, "/devices", "That took too long. Nothing was linked; please start again.")
 	}
-	if err := s.Prove(w, r, who, auth.OwnSignIn, "confirm"); err != nil {
+	if err := s.VerifyReauth(w, r, who, auth.ChangeOwnCredentials, "confirm"); err != nil {
 		return s.showLinkAccount(w, r, who, offer, err)
 	}
 
 	ctx, cancel := context.WithTimeout(r.Context(), s.Config.CommitTimeout)
 	defer cancel()
 
-	err := s.identities().Join(ctx, offer.Command, who.Account)
-	if e := auth.Refused(err); e != nil {
-		return s.NotDone(w, r, "/devices", linkRefusalText(e, provider.Name()))
+	err := s.identities().Link(ctx, offer.Command, who.Account)
+	if e := auth.AsRefusal(err); e != nil {
+		return s.RedirectWithError(w, r, "/devices", linkRefusalText(e, provider.Name()))
 	}
 	if err != nil {
 		return OrNoQuorum(err)
 	}
 	message := "Accounts linked. You can now sign in with your " + provider.Name() + " " + offer.Command.Login + " as well."
-	return s.Done(w, r, "/devices", message)
+	return s.RedirectWithSuccess(w, r, "/devices", message)
 }
 
 // linkRefusalText explains why an OIDC or LDAP identity could not be linked.
 func linkRefusalText(e *desk.Error, provider string) string {
 	switch {
-	case errors.Is(e, auth.ErrTaken):
+	case errors.Is(e, auth.ErrUsernameConflict):
 		return "Nothing was linked: another " + provider + " is already linked to your account. An admin can unlink it."
 	case e.Code == desk.Exists:
 		return "Nothing was linked: this " + provider + " is linked to another account here. If both are yours, ask an admin to unlink that one first."

@@ -11,8 +11,8 @@ import (
 	"refdesk/cluster/desk/rota"
 )
 
-// FormatTime is a time, formatted for a page.
-type FormatTime struct {
+// DisplayTime is a time, formatted for a page.
+type DisplayTime struct {
 	ISO  string // for the datetime attribute
 	Text string // "today 14:05", "3 Nov 09:12", "3 Nov 2025"
 	Zone string // IANA name
@@ -32,19 +32,19 @@ func (s *Service) ReadZone(ctx context.Context, department string) (*time.Locati
 }
 
 // MomentFor formats a time in a department's time zone. See Zone.
-func (s *Service) MomentFor(rd desk.Reader, department string, t desk.Time) FormatTime {
+func (s *Service) MomentFor(rd desk.Reader, department string, t desk.Time) DisplayTime {
 	return s.MomentIn(s.Zone(rd, department), t)
 }
 
 // MomentIn formats a time in the given zone. The zero time becomes empty.
-func (s *Service) MomentIn(zone *time.Location, t desk.Time) FormatTime {
+func (s *Service) MomentIn(zone *time.Location, t desk.Time) DisplayTime {
 	if t == 0 {
-		return FormatTime{}
+		return DisplayTime{}
 	}
 
 	at := t.Std().In(zone)
 	now := s.Config.Now().In(zone)
-	m := FormatTime{ISO: at.Format(time.RFC3339), Zone: zone.String(), Absolute: at.Format("2 Jan 2006 15:04")}
+	m := DisplayTime{ISO: at.Format(time.RFC3339), Zone: zone.String(), Absolute: at.Format("2 Jan 2006 15:04")}
 	day := func(t time.Time) time.Time {
 		y, m, d := t.Date()
 		return time.Date(y, m, d, 0, 0, 0, 0, time.UTC)
@@ -70,13 +70,13 @@ func (s *Service) MomentIn(zone *time.Location, t desk.Time) FormatTime {
 
 // momentFormatter returns MomentFor for the templates of one request. Zones are read on first use,
 // so that error pages render without the store.
-func (s *Service) momentFormatter(ctx context.Context) func(string, desk.Time) (FormatTime, error) {
+func (s *Service) momentFormatter(ctx context.Context) func(string, desk.Time) (DisplayTime, error) {
 	zones := map[string]*time.Location{}
-	return func(department string, t desk.Time) (FormatTime, error) {
+	return func(department string, t desk.Time) (DisplayTime, error) {
 		if zones[department] == nil {
 			zone, err := s.ReadZone(ctx, department)
 			if err != nil {
-				return FormatTime{}, err
+				return DisplayTime{}, err
 			}
 			zones[department] = zone
 		}

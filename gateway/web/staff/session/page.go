@@ -25,7 +25,7 @@ type Page struct {
 	Status  int        // 0 means 200
 	Wide    bool       // use the wide layout
 	Undo    *Undo      // shown with the flash message
-	Confirm string     // password field name, if the form needs reauthentication (auth.OwnSignIn)
+	Confirm string     // password field name, if the form needs reauthentication (auth.ChangeOwnCredentials)
 	Reauth  ReauthForm // data for the "proof" template; filled in if Confirm is set
 	Data    any
 	// Err is the reason a form was rejected. A validation error is displayed if Data embeds
@@ -43,11 +43,11 @@ type Undo struct {
 // takeFormError moves a validation error from Err into Data, and returns any other error.
 func (p *Page) takeFormError() error {
 	data, ok := p.Data.(interface {
-		Take(err error) error
+		CaptureError(err error) error
 		Status() int
 	})
 	if ok {
-		p.Err = data.Take(p.Err)
+		p.Err = data.CaptureError(p.Err)
 		p.Status = cmp.Or(data.Status(), p.Status)
 	}
 	return p.Err
@@ -68,8 +68,8 @@ type layoutData struct {
 	// TrialWarning is the result of Config.TrialWarning.
 	TrialWarning string
 	// Moment formats a time in the default time zone, and MomentFor in a department's.
-	Moment    func(desk.Time) (FormatTime, error)
-	MomentFor func(department string, t desk.Time) (FormatTime, error)
+	Moment    func(desk.Time) (DisplayTime, error)
+	MomentFor func(department string, t desk.Time) (DisplayTime, error)
 	// Setting returns the data for the "setting" template.
 	Setting func(name string) (settingForm, error)
 }
@@ -93,7 +93,7 @@ type settingForm struct {
 func (s *Service) Render(w http.ResponseWriter, r *http.Request, who *Identity, name string, p Page) error {
 	err := p.takeFormError()
 	if err == nil && p.Confirm != "" {
-		p.Reauth, err = s.ReauthForm(r, who, auth.OwnSignIn, p.Confirm)
+		p.Reauth, err = s.ReauthForm(r, who, auth.ChangeOwnCredentials, p.Confirm)
 	}
 	if err != nil {
 		return err
@@ -106,7 +106,7 @@ func (s *Service) Render(w http.ResponseWriter, r *http.Request, who *Identity, 
 	}
 
 	v.MomentFor = s.momentFormatter(r.Context())
-	v.Moment = func(t desk.Time) (FormatTime, error) { return v.MomentFor("", t) }
+	v.Moment = func(t desk.Time) (DisplayTime, error) { return v.MomentFor("", t) }
 
 	if who != nil {
 		v.Setting = func(name string) (settingForm, error) {

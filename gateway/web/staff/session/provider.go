@@ -47,7 +47,7 @@ type oidcState struct {
 
 // StartProviderSignIn handles GET /sign-in/provider and redirects to the provider's page.
 func (s *Service) StartProviderSignIn(w http.ResponseWriter, r *http.Request, _ *Identity) error {
-	state := oidcState{Next: OwnPath(r.URL.Query().Get("next")), Choose: s.cookie(r, selectAccountCookie) != ""}
+	state := oidcState{Next: LocalPath(r.URL.Query().Get("next")), Choose: s.cookie(r, selectAccountCookie) != ""}
 	return s.redirectToProvider(w, r, state)
 }
 
@@ -146,7 +146,7 @@ func (s *Service) admitPerson(
 		s.Log.DebugContext(r.Context(), "failed to record sign-in groups", "err", err)
 	}
 
-	if e := auth.Refused(err); e != nil {
+	if e := auth.AsRefusal(err); e != nil {
 		s.Log.InfoContext(r.Context(), "OIDC user denied access", "err", e)
 		s.Accounts.CountRefusal(claims.Account)
 		if state.Invitation != "" {
@@ -174,11 +174,11 @@ func (s *Service) admitPerson(
 	if err := s.startSession(w, r, x); err != nil {
 		return err
 	}
-	if person.Asked == signon.AskedNow {
-		s.recordReauth(w, r, &Identity{Session: x.Hash}, auth.ShownSignIn)
+	if person.Asked == signon.PromptedNow {
+		s.recordReauth(w, r, &Identity{Session: x.Hash}, auth.RecentAuthSignIn)
 	}
 	if errors.Is(person.Withheld, signon.ErrTooManyGroups) && len(s.Rules().Roles) > 0 {
-		s.Say(w, r, "Your "+provider.Name()+" is in so many groups that it sends none, so your permissions are unchanged. Please tell an admin: "+signon.ManyGroupsRemedy)
+		s.FlashSuccess(w, r, "Your "+provider.Name()+" is in so many groups that it sends none, so your permissions are unchanged. Please tell an admin: "+signon.ManyGroupsRemedy)
 	}
 
 	return Redirect(w, r, state.Next)
@@ -193,7 +193,7 @@ func (s *Service) takeOIDCState(w http.ResponseWriter, r *http.Request) (state o
 	if json.Unmarshal(s.takeCookie(w, r, providerCookie), &state) != nil {
 		return oidcState{}
 	}
-	state.Next = OwnPath(state.Next)
+	state.Next = LocalPath(state.Next)
 	return state
 }
 
@@ -237,10 +237,10 @@ func (s *Service) denyAccess(w http.ResponseWriter, r *http.Request, state oidcS
 // on the page where the flow started.
 func (s *Service) showOIDCError(w http.ResponseWriter, r *http.Request, state oidcState, text string) error {
 	if auth.HashToken(state.Invitation) != "" {
-		return s.NotDone(w, r, "/link/"+state.Invitation, text)
+		return s.RedirectWithError(w, r, "/link/"+state.Invitation, text)
 	}
 	if state.Join != "" || state.Anew {
-		return s.NotDone(w, r, state.Next, text)
+		return s.RedirectWithError(w, r, state.Next, text)
 	}
 	return s.showSignIn(w, r, signInData{Next: state.Next}, form.Invalid(text, "").Err())
 }

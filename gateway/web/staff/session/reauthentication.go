@@ -34,8 +34,8 @@ type ReauthForm struct {
 
 // ReauthForm returns the credentials that the user must supply for change c. field is the name of
 // the password field.
-func (s *Service) ReauthForm(r *http.Request, who *Identity, c auth.Change, field string) (f ReauthForm, err error) {
-	factor, wanted, err := s.Accounts.CodesWanted(r.Context(), secondFactors{s}, who.Account, s.browser(r))
+func (s *Service) ReauthForm(r *http.Request, who *Identity, c auth.SensitiveChange, field string) (f ReauthForm, err error) {
+	factor, wanted, err := s.Accounts.RequiredCodes(r.Context(), secondFactors{s}, who.Account, s.browser(r))
 	if err != nil {
 		return f, err
 	}
@@ -43,7 +43,7 @@ func (s *Service) ReauthForm(r *http.Request, who *Identity, c auth.Change, fiel
 	shown := s.recentReauth(r, who)
 	// A recent sign-in counts, except through OIDC, where the provider may not have prompted.
 	if !who.Provider && s.Now().Sub(who.Since) <= auth.ReauthTTL {
-		shown = cmp.Or(shown, auth.ShownSignIn)
+		shown = cmp.Or(shown, auth.RecentAuthSignIn)
 	}
 
 	f.ReauthRequirement = auth.ReauthFor(c, shown, factor != nil)
@@ -66,14 +66,14 @@ func (s *Service) ReauthForm(r *http.Request, who *Identity, c auth.Change, fiel
 // currentPage returns the requested path or, for a POST, the path of the page with the form.
 func currentPage(r *http.Request) string {
 	if from, err := url.Parse(r.Referer()); err == nil && r.Method == http.MethodPost {
-		return OwnPath(from.RequestURI())
+		return LocalPath(from.RequestURI())
 	}
-	return OwnPath(r.URL.RequestURI())
+	return LocalPath(r.URL.RequestURI())
 }
 
-// Prove verifies that the form has the credentials required for change c. Missing or wrong
+// VerifyReauth verifies that the form has the credentials required for change c. Missing or wrong
 // credentials yield a form.ValidationError.
-func (s *Service) Prove(w http.ResponseWriter, r *http.Request, who *Identity, c auth.Change, field string) error {
+func (s *Service) VerifyReauth(w http.ResponseWriter, r *http.Request, who *Identity, c auth.SensitiveChange, field string) error {
 	password := r.PostFormValue(field)
 	codes := auth.TwoFactorCodes{Code: r.PostFormValue("present"), Next: r.PostFormValue("present2")}
 	for _, secret := range []string{field, "present", "present2"} {
@@ -109,8 +109,8 @@ func (s *Service) Prove(w http.ResponseWriter, r *http.Request, who *Identity, c
 	}
 
 	// Only fresh credentials renew the cookie. Making further changes does not.
-	if f.SignIn || f.Code || s.recentReauth(r, who) == auth.ShownAtProvider {
-		s.recordReauth(w, r, who, auth.ShownSignIn)
+	if f.SignIn || f.Code || s.recentReauth(r, who) == auth.RecentAuthAtProvider {
+		s.recordReauth(w, r, who, auth.RecentAuthSignIn)
 	}
 	return nil
 }
@@ -155,7 +155,7 @@ type confirmData struct {
 // maxPendingFormBytes is the size of the largest sealed form that fits in providerCookie.
 const maxPendingFormBytes = 2200
 
-// RequireReauth is like ParsedForm, for forms that grant access (auth.NewAccess). If the user must
+// RequireReauth is like ParsedForm, for forms that grant access (auth.ChangeGrantsAccess). If the user must
 // reauthenticate, it prompts for credentials and then replays the form.
 func (s *Service) RequireReauth(h Handler) Handler {
 	return ParsedForm(func(w http.ResponseWriter, r *http.Request, who *Identity) error {
@@ -164,17 +164,17 @@ func (s *Service) RequireReauth(h Handler) Handler {
 		if sealed := r.PostFormValue("waiting"); sealed != "" {
 			pending = s.openPendingForm(who, sealed)
 			if pending.Action != r.URL.Path {
-				return s.NotDone(w, r, "/", "That took too long. Nothing was changed; please start again.")
+				return s.RedirectWithError(w, r, "/", "That took too long. Nothing was changed; please start again.")
 			}
 		}
 
-		err := s.Prove(w, r, who, auth.NewAccess, "confirm")
+		err := s.VerifyReauth(w, r, who, auth.ChangeGrantsAccess, "confirm")
 		if err == nil {
 			r.PostForm = pending.Values
 			return h(w, r, who)
 		}
 		if !prompted {
-			err = new(form.ValidationError).Take(err) // show no validation error on the first prompt
+			err = new(form.ValidationError).CaptureError(err) // show no validation error on the first prompt
 		}
 
 		return s.showConfirm(w, r, who, pending, Page{Status: http.StatusForbidden, Err: err})
@@ -191,7 +191,7 @@ func (s *Service) openPendingForm(who *Identity, sealed string) (f pendingForm) 
 func (s *Service) showConfirm(w http.ResponseWriter, r *http.Request, who *Identity, f pendingForm, page Page) error {
 	raw, errForm := json.Marshal(f)
 	sealed := s.Seal(who, "waiting", string(raw), auth.ReauthTTL)
-	reauth, errReauth := s.ReauthForm(r, who, auth.NewAccess, "confirm")
+	reauth, errReauth := s.ReauthForm(r, who, auth.ChangeGrantsAccess, "confirm")
 	if err := errors.Join(errForm, errReauth); err != nil {
 		return err
 	}
@@ -213,7 +213,7 @@ func (s *Service) showConfirm(w http.ResponseWriter, r *http.Request, who *Ident
 // StartReauth handles GET /confirm/provider.
 func (s *Service) StartReauth(w http.ResponseWriter, r *http.Request, _ *Identity) error {
 	return s.redirectToProvider(w, r, oidcState{
-		Next:    OwnPath(r.URL.Query().Get("next")),
+		Next:    LocalPath(r.URL.Query().Get("next")),
 		Anew:    true,
 		Waiting: r.URL.Query().Get("waiting"),
 	})
@@ -236,17 +236,17 @@ func (s *Service) finishReauth(
 		return err
 	case identity == nil || identity.Subject != person.Subject:
 		message := "Nothing was changed: that " + name + " isn’t linked to your account."
-		return s.NotDone(w, r, state.Next, message)
-	case person.Asked == signon.AskedEarlier:
+		return s.RedirectWithError(w, r, state.Next, message)
+	case person.Asked == signon.PromptedEarlier:
 		message := "Nothing was changed: you weren’t asked to sign in. Please sign out of your " + name + ", and try again."
-		return s.NotDone(w, r, state.Next, message)
+		return s.RedirectWithError(w, r, state.Next, message)
 	}
 
-	s.recordReauth(w, r, who, auth.ShownAtProvider)
+	s.recordReauth(w, r, who, auth.RecentAuthAtProvider)
 	if f := s.openPendingForm(who, state.Waiting); f.Action != "" {
 		return s.showConfirm(w, r, who, f, Page{})
 	}
-	return s.Done(w, r, state.Next, "Identity confirmed. You can make your change now.")
+	return s.RedirectWithSuccess(w, r, state.Next, "Identity confirmed. You can make your change now.")
 }
 
 // IdentityAtProvider returns the OIDC identity linked to an account, or nil.

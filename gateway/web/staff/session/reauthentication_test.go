@@ -40,26 +40,26 @@ func TestSensitiveChangesNeedReauthentication(t *testing.T) {
 		return func(*stafftest.Visitor) []string { return pairs }
 	}
 	for path, c := range map[string]struct {
-		change auth.Change
+		change auth.SensitiveChange
 		fields func(*stafftest.Visitor) []string
 	}{
-		"/password":                       {auth.OwnSignIn, fields("password", next, "again", next)},
-		"/second-step":                    {auth.OwnSignIn, newKey},
-		"/second-step/off":                {auth.OwnSignIn, fields()},
-		"/devices":                        {auth.NewAccess, fields("client", "gajim")},
-		"/people":                         {auth.NewAccess, fields("account", "eve", "name", "Eve", "role", "admin")},
-		"/people/rosa":                    {auth.NewAccess, fields("name", "Rosa Diaz", "role", "admin", "email", "eve@x.example")},
-		"/people/rosa/invite":             {auth.NewAccess, fields("kind", "reset", "show", "1")},
-		"/people/rosa/address":            {auth.NewAccess, fields("address", "eve@x.example")},
-		"/people/ana/second-step":         {auth.NewAccess, fields()},
-		"/settings/sign-in.second-factor": {auth.NewAccess, fields("value", desk.TwoFactorForAdmins)},
+		"/password":                       {auth.ChangeOwnCredentials, fields("password", next, "again", next)},
+		"/second-step":                    {auth.ChangeOwnCredentials, newKey},
+		"/second-step/off":                {auth.ChangeOwnCredentials, fields()},
+		"/devices":                        {auth.ChangeGrantsAccess, fields("client", "gajim")},
+		"/people":                         {auth.ChangeGrantsAccess, fields("account", "eve", "name", "Eve", "role", "admin")},
+		"/people/rosa":                    {auth.ChangeGrantsAccess, fields("name", "Rosa Diaz", "role", "admin", "email", "eve@x.example")},
+		"/people/rosa/invite":             {auth.ChangeGrantsAccess, fields("kind", "reset", "show", "1")},
+		"/people/rosa/address":            {auth.ChangeGrantsAccess, fields("address", "eve@x.example")},
+		"/people/ana/second-step":         {auth.ChangeGrantsAccess, fields()},
+		"/settings/sign-in.second-factor": {auth.ChangeGrantsAccess, fields("value", desk.TwoFactorForAdmins)},
 	} {
 		t.Run(path, func(t *testing.T) {
 			l := stafftest.NewLibrary(t)
 			l.DoAsAdmin(&desk.SetSecondFactor{Account: "ana", Secret: []byte("x")})
 			secret, _ := enrol(l.As("rosa"))
 			v := l.As("rosa")
-			if c.change == auth.NewAccess {
+			if c.change == auth.ChangeGrantsAccess {
 				l.AdvanceClock(auth.ReauthTTL)
 			}
 

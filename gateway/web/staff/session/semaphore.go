@@ -8,8 +8,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// Acquire blocks until it holds the semaphore or the request is cancelled.
-func Acquire(r *http.Request, sem chan struct{}) (release func(), err error) {
+// AcquireSemaphore blocks until it holds the semaphore or the request is cancelled.
+func AcquireSemaphore(r *http.Request, sem chan struct{}) (release func(), err error) {
 	select {
 	case sem <- struct{}{}:
 		return func() { <-sem }, nil
@@ -20,7 +20,7 @@ func Acquire(r *http.Request, sem chan struct{}) (release func(), err error) {
 
 // AcquireStats waits until no other statistics query is running on this node.
 func (s *Service) AcquireStats(r *http.Request) (release func(), err error) {
-	return Acquire(r, s.statsSem)
+	return AcquireSemaphore(r, s.statsSem)
 }
 
 // ViewStats is like View, but runs one query at a time, because a long period can keep a core busy

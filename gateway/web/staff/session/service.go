@@ -143,19 +143,19 @@ func (s *Service) Submit(r *http.Request, who *Identity, c desk.Command) (desk.R
 	return s.Manager(who.Actor, who.Key(r.PostFormValue("key"))).Submit(r.Context(), c)
 }
 
-// Perform calls Submit and, on success, redirects with text as the flash message.
-func (s *Service) Perform(
+// SubmitAndRedirect calls Submit and, on success, redirects with text as the flash message.
+func (s *Service) SubmitAndRedirect(
 	w http.ResponseWriter, r *http.Request, who *Identity, c desk.Command, to, text string,
 ) error {
 	if _, err := s.Submit(r, who, c); err != nil {
 		return err
 	}
-	return s.Done(w, r, to, text)
+	return s.RedirectWithSuccess(w, r, to, text)
 }
 
-// Ask calls run under the commit timeout, with console input that carries the user and the form's
+// RunConsole calls run under the commit timeout, with console input that carries the user and the form's
 // idempotency key.
-func (s *Service) Ask(
+func (s *Service) RunConsole(
 	r *http.Request,
 	who *Identity,
 	conversation console.Conversation,
@@ -172,7 +172,7 @@ func (s *Service) Ask(
 func (s *Service) RunCommand(
 	r *http.Request, who *Identity, conversation console.Conversation, command string, values map[string][]string,
 ) (console.Response, error) {
-	return s.Ask(r, who, conversation, func(ctx context.Context, in console.Input) (console.Response, error) {
+	return s.RunConsole(r, who, conversation, func(ctx context.Context, in console.Input) (console.Response, error) {
 		return s.Console.Submit(ctx, in, command, values)
 	})
 }

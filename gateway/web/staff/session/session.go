@@ -113,7 +113,7 @@ func (s *Service) takeCookie(w http.ResponseWriter, r *http.Request, name string
 
 // plainLoopback reports whether r is a plain HTTP request from a loopback address to localhost.
 func (s *Service) plainLoopback(r *http.Request) bool {
-	return !s.Server.Encrypted(r) && web.IsLocalhost(r.Host) && s.Server.Address(r).IsLoopback()
+	return !s.Server.UsesTLS(r) && web.IsLocalhost(r.Host) && s.Server.Address(r).IsLoopback()
 }
 
 // authenticate returns the request's user, or nil if it has no valid session.
@@ -236,7 +236,7 @@ func (s *Service) forgetSession(w http.ResponseWriter, r *http.Request, text str
 		s.setCookie(w, r, selectAccountCookie, "1", selectAccountMaxAge)
 		text += " Your " + provider.Name() + " may still be signed in. On a shared computer, sign out of it too."
 	}
-	return s.Done(w, r, "/sign-in", text)
+	return s.RedirectWithSuccess(w, r, "/sign-in", text)
 }
 
 // Manages reports whether the user is an admin or a lead of the department.

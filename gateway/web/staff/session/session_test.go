@@ -16,7 +16,7 @@ func TestOwnPath(t *testing.T) {
 		"evil.example": "/", "/a\r\nSet-Cookie: x": "/", "/" + strings.Repeat("a", 600): "/", "http:/devices": "/",
 		"/\t/evil.example": "/",
 	} {
-		if got := session.OwnPath(next); got != want {
+		if got := session.LocalPath(next); got != want {
 			t.Errorf("%q: %q, want %q", next, got, want)
 		}
 	}
@@ -28,7 +28,7 @@ func FuzzOwnPath(f *testing.F) {
 		f.Add(s)
 	}
 	f.Fuzz(func(t *testing.T, s string) {
-		got := session.OwnPath(s)
+		got := session.LocalPath(s)
 		if !strings.HasPrefix(got, "/") || strings.HasPrefix(got, "//") || strings.ContainsAny(got, "\\\r\n") {
 			t.Errorf("redirect target for %q = %q, want a local path", s, got)
 		}

@@ -108,7 +108,7 @@ func TestLeavingAtTheProvider(t *testing.T) {
 		t.Helper()
 		l.Mails = nil
 		l.Visit().PostAndFollow("/forgot", "username", who).AssertContains(t, http.StatusOK, "If there is such an account", "reset your password there")
-		l.Account.MailLinks(t.Context())
+		l.Account.SendQueuedLinks(t.Context())
 		if len(l.Mails) != mails {
 			t.Errorf("%s gets %d mails, want %d", who, len(l.Mails), mails)
 		}
@@ -172,7 +172,7 @@ func TestDaysWithoutASignIn(t *testing.T) {
 	}, At: l.Store.Now().Add(9 * 24 * time.Hour)}
 
 	for range 2 {
-		if err := l.Pages.WarnOfIdle(t.Context(), who); err != nil {
+		if err := l.Pages.WarnIdleAccount(t.Context(), who); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -37,9 +37,9 @@ type InsecureNotice struct {
 	Words, Line string // advice and a configuration line for the reverse proxy
 }
 
-// Insecure returns nil if it is safe to type passwords.
-func (s *Service) Insecure(r *http.Request) *InsecureNotice {
-	if s.Server.Encrypted(r) || s.plainLoopback(r) {
+// InsecureNotice returns nil if it is safe to type passwords.
+func (s *Service) InsecureNotice(r *http.Request) *InsecureNotice {
+	if s.Server.UsesTLS(r) || s.plainLoopback(r) {
 		return nil
 	}
 
@@ -54,7 +54,7 @@ func (s *Service) Insecure(r *http.Request) *InsecureNotice {
 
 // SignInPage handles GET /sign-in.
 func (s *Service) SignInPage(w http.ResponseWriter, r *http.Request, who *Identity) error {
-	next := OwnPath(r.URL.Query().Get("next"))
+	next := LocalPath(r.URL.Query().Get("next"))
 	if who != nil {
 		return Redirect(w, r, next)
 	}
@@ -93,7 +93,7 @@ func (s *Service) showSignIn(w http.ResponseWriter, r *http.Request, data signIn
 	}
 
 	data.Directory = s.Directory() != ""
-	data.Insecure = s.Insecure(r)
+	data.Insecure = s.InsecureNotice(r)
 	if provider := s.Provider(); provider != nil {
 		data.Provider = provider.Name()
 	}
@@ -114,7 +114,7 @@ func hasLocalPassword(rd desk.Reader, account string) bool {
 // SignIn handles POST /sign-in. An unknown username and a wrong password get the same response.
 func (s *Service) SignIn(w http.ResponseWriter, r *http.Request, who *Identity) error {
 	data := signInData{
-		Next:     OwnPath(r.PostFormValue("next")),
+		Next:     LocalPath(r.PostFormValue("next")),
 		Username: form.Field(r, "username"),
 		Link:     r.PostFormValue("link"),
 	}
@@ -139,7 +139,7 @@ func (s *Service) SignIn(w http.ResponseWriter, r *http.Request, who *Identity) 
 		return err
 	}
 
-	return s.Admit(w, r, name, method, data.Next)
+	return s.ContinueSignIn(w, r, name, method, data.Next)
 }
 
 // authError converts an authentication failure to a form error: wrong for bad credentials, or a
@@ -149,15 +149,15 @@ func (s *Service) authError(w http.ResponseWriter, r *http.Request, err error, w
 	switch {
 	case !errors.As(err, &f):
 		return err
-	case auth.Refused(f.Err) != nil && f.Condition == auth.NotAuthorized:
-		return form.Invalid(accessDeniedText(auth.Refused(f.Err), DirectoryAccount, signon.Person{}), "").Err()
+	case auth.AsRefusal(f.Err) != nil && f.Condition == auth.NotAuthorized:
+		return form.Invalid(accessDeniedText(auth.AsRefusal(f.Err), DirectoryAccount, signon.Person{}), "").Err()
 	case f.Condition == auth.NotAuthorized:
 		return wrong.Err()
 	case Refusal(f.Err, desk.NoQuorum, desk.Stopping) != nil:
 		return f.Err
 	case r.Context().Err() != nil:
 		return r.Context().Err()
-	case errors.Is(err, auth.ErrNoAnswer):
+	case errors.Is(err, auth.ErrDirectoryUnavailable):
 		s.Log.WarnContext(r.Context(), "LDAP sign-in failed", "err", err) // also shown in the status
 		return form.Unavailable("The directory that checks your password doesn’t answer at the moment. Please try again in a few minutes, and tell an admin if it goes on.").Err()
 	}
@@ -228,7 +228,7 @@ func NewPassword(r *http.Request) (phc string, err error) {
 		why = "A password must have at least 10 characters. A few words in a row are easy to remember."
 	case errors.Is(err, auth.ErrTooLong):
 		why = "A password must have at most 200 characters."
-	case errors.Is(err, auth.ErrCommon):
+	case errors.Is(err, auth.ErrCommonPassword):
 		why = "That password is too common. Please choose another."
 	default:
 		why = "A password can't have control characters such as a line break."

@@ -18,20 +18,20 @@ const TwoFactorPath = "/second-step"
 // codeData is the template data for the two-factor prompt.
 type codeData struct {
 	form.ValidationError
-	Pass string // proof of the first factor, from auth.Service.NewPass
+	Pass string // proof of the first factor, from auth.Service.NewTwoFactorToken
 	Next string
 	Two  bool // two consecutive TOTP codes are required
 }
 
-// Admit signs in a user who has passed the first factor by method, such as desk.ByLink. If the
+// ContinueSignIn signs in a user who has passed the first factor by method, such as desk.ByLink. If the
 // account has two-factor authentication, it prompts for the code first.
-func (s *Service) Admit(w http.ResponseWriter, r *http.Request, name, method, next string) error {
-	f, _, err := s.Accounts.CodesWanted(r.Context(), secondFactors{s}, name, s.browser(r))
+func (s *Service) ContinueSignIn(w http.ResponseWriter, r *http.Request, name, method, next string) error {
+	f, _, err := s.Accounts.RequiredCodes(r.Context(), secondFactors{s}, name, s.browser(r))
 	if err != nil {
 		return err
 	}
 	if f != nil {
-		pass := s.Accounts.NewPass(name+"/"+method, s.Config.Now())
+		pass := s.Accounts.NewTwoFactorToken(name+"/"+method, s.Config.Now())
 		return s.showCode(w, r, name, codeData{Pass: pass, Next: next}, nil)
 	}
 
@@ -48,7 +48,7 @@ func (s *Service) signInAndRedirect(w http.ResponseWriter, r *http.Request, name
 }
 
 func (s *Service) showCode(w http.ResponseWriter, r *http.Request, name string, data codeData, formErr error) error {
-	_, wanted, err := s.Accounts.CodesWanted(r.Context(), secondFactors{s}, name, s.browser(r))
+	_, wanted, err := s.Accounts.RequiredCodes(r.Context(), secondFactors{s}, name, s.browser(r))
 	if err != nil {
 		return err
 	}
@@ -58,8 +58,8 @@ func (s *Service) showCode(w http.ResponseWriter, r *http.Request, name string, 
 
 // SignInCode handles POST /sign-in/code.
 func (s *Service) SignInCode(w http.ResponseWriter, r *http.Request, _ *Identity) error {
-	data := codeData{Pass: r.PostFormValue("pass"), Next: OwnPath(r.PostFormValue("next"))}
-	name, method, _ := strings.Cut(s.Accounts.CheckPass(data.Pass, s.Config.Now()), "/")
+	data := codeData{Pass: r.PostFormValue("pass"), Next: LocalPath(r.PostFormValue("next"))}
+	name, method, _ := strings.Cut(s.Accounts.CheckTwoFactorToken(data.Pass, s.Config.Now()), "/")
 	if name == "" {
 		formErr := form.Invalid("That took too long. Please sign in again.", "").Err()
 		return s.showSignIn(w, r, signInData{Next: data.Next}, formErr)

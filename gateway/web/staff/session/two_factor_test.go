@@ -192,7 +192,7 @@ func TestGuessedCodes(t *testing.T) {
 		t.Error("a browser was not remembered after valid codes")
 	}
 
-	if n := len(l.Service.Accounts.CodesGuessed()); n != 1 {
+	if n := len(l.Service.Accounts.CodeGuessingAlerts()); n != 1 {
 		t.Errorf("got %d pending warnings, want 1", n)
 	}
 
@@ -200,7 +200,7 @@ func TestGuessedCodes(t *testing.T) {
 	over := make(chan struct{})
 	go func() {
 		defer close(over)
-		l.Account.MailOwners(ctx)
+		l.Account.RunAccountMail(ctx)
 	}()
 
 	if n := <-told; n.To != "ana@library.example" || !strings.Contains(n.Text, "someone knows your password") {

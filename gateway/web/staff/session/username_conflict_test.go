@@ -114,7 +114,7 @@ func TestUsernameConflicts(t *testing.T) {
 	ana := l.As("ana")
 	ana.Get("/devices").AssertContains(t, http.StatusOK, "Link your directory account")
 	join := func(theirs, own string) stafftest.Page {
-		return ana.Post(session.JoinDirectoryPath, "login", "ana", "theirs", theirs, "confirm", own)
+		return ana.Post(session.LinkDirectoryPath, "login", "ana", "theirs", theirs, "confirm", own)
 	}
 	join("password of ana", "password of ana").AssertContains(t, http.StatusUnprocessableEntity, "That isn’t your password")
 	join(stafftest.Password, stafftest.Password).AssertContains(t, http.StatusUnprocessableEntity, "don’t match a staff account in the directory")
@@ -161,8 +161,8 @@ func TestUsernameConflictsAfterUpgrade(t *testing.T) {
 	ida := l.As("ida")
 	ida.Get("/people").AssertContains(t, http.StatusOK, "can sign in as ben only because", "can sign in as ida only because", "That’s me")
 	ida.PostAndFollow("/people/ida/namesake", "id", subjectOf(l, "ida"), "same", "1").AssertContains(t, http.StatusOK, "enter both passwords")
-	ida.Post(session.JoinDirectoryPath, "login", "ida", "theirs", "password of ida", "confirm", "password of ida").AssertContains(t, http.StatusUnprocessableEntity, "That isn’t your password")
-	ida.PostAndFollow(session.JoinDirectoryPath, "login", "ida", "theirs", "password of ida", "confirm", stafftest.Password).AssertContains(t, http.StatusOK, "Accounts linked.")
+	ida.Post(session.LinkDirectoryPath, "login", "ida", "theirs", "password of ida", "confirm", "password of ida").AssertContains(t, http.StatusUnprocessableEntity, "That isn’t your password")
+	ida.PostAndFollow(session.LinkDirectoryPath, "login", "ida", "theirs", "password of ida", "confirm", stafftest.Password).AssertContains(t, http.StatusOK, "Accounts linked.")
 	ida.PostAndFollow("/people/ben/namesake", "id", subjectOf(l, "ben")).AssertContains(t, http.StatusOK, "no longer linked to the account ben")
 	ida.PostAndFollow("/people/ana/separate", "id", subjectOf(l, "ana"), "person", "wrong").AssertContains(t, http.StatusOK, "Save and invite")
 	c.compare(t)

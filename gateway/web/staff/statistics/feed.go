@@ -31,7 +31,7 @@ func (p *Pages) SetStatsFeed(w http.ResponseWriter, r *http.Request, who *sessio
 	}
 
 	if secret == "" {
-		return p.Done(w, r, "/figures", "The feed link was revoked and no longer works.")
+		return p.RedirectWithSuccess(w, r, "/figures", "The feed link was revoked and no longer works.")
 	}
 	return p.showStats(w, r, who, session.FeedLink{On: true, Address: p.URL() + "/figures/" + secret + "/days.csv"})
 }

@@ -67,10 +67,10 @@ func (p *Pages) ClassifyTopics(w http.ResponseWriter, r *http.Request, who *sess
 
 	_, err := p.FormManager(r, who).SetDepartment(r.Context(), *d, nil)
 	if invalid, ok := errors.AsType[*adminops.ValidationError](err); ok {
-		return p.NotDone(w, r, page, invalid.Text)
+		return p.RedirectWithError(w, r, page, invalid.Text)
 	}
 	if err != nil {
 		return err
 	}
-	return p.Done(w, r, page, "Topics saved.")
+	return p.RedirectWithSuccess(w, r, page, "Topics saved.")
 }

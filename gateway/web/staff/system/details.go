@@ -105,7 +105,7 @@ func (p *Pages) setDetails(w http.ResponseWriter, r *http.Request, who *session.
 	if err := p.FormManager(r, who).SetSettings(r.Context(), changes); err != nil {
 		return p.showDetails(w, r, who, data, err)
 	}
-	return p.Done(w, r, detailsPath, "The library’s details were saved.")
+	return p.RedirectWithSuccess(w, r, detailsPath, "The library’s details were saved.")
 }
 
 // readDeletion sets data.Years and data.Cutoff if settings shorten the period for transcripts, unless

@@ -63,7 +63,7 @@ func (p *Pages) saveMailAccount(
 	if err == nil && stored.SecretEnds != a.SecretEnds {
 		message += " The old secret’s expiry date was cleared. Enter the new one to be reminded."
 	}
-	return p.Done(w, r, mailAccountsPath+"/"+a.ID, message)
+	return p.RedirectWithSuccess(w, r, mailAccountsPath+"/"+a.ID, message)
 }
 
 // parse updates f from the request. Connection settings missing from the form keep their values.
@@ -122,9 +122,9 @@ func (f *mailAccountForm) parse(r *http.Request, isNew bool) error {
 	return nil
 }
 
-// SignMailAccountIn handles POST /mail-accounts/{id}/sign-in. It starts or continues OAuth
+// SignInMailAccount handles POST /mail-accounts/{id}/sign-in. It starts or continues OAuth
 // authorization by redirect, by pasted redirect URL or by device code.
-func (p *Pages) SignMailAccountIn(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+func (p *Pages) SignInMailAccount(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	var data mailAccountData
 	var err error
 	service := p.deps.Accounts
@@ -187,7 +187,7 @@ func (p *Pages) finishMailSignIn(w http.ResponseWriter, r *http.Request, who *se
 	if a.Unconfirmed() {
 		next = "Before the desk reads this mailbox, please confirm that it belongs to the library."
 	}
-	return p.Done(w, r, mailAccountsPath+"/"+id, "Signed in. Queued email is being sent. "+next)
+	return p.RedirectWithSuccess(w, r, mailAccountsPath+"/"+id, "Signed in. Queued email is being sent. "+next)
 }
 
 // MailSignedIn handles GET /mail-accounts/signed-in, the OAuth redirect URI. The state parameter
@@ -197,7 +197,7 @@ func (p *Pages) MailSignedIn(w http.ResponseWriter, r *http.Request, who *sessio
 	if why := q.Get("error"); why != "" {
 		text, _, _ := strings.Cut(form.Line(q.Get("error_description")), " Trace ID")
 		message := "The provider denied access: " + strings.TrimSpace(form.Line(why)+" "+text)
-		return p.NotDone(w, r, mailAccountsPath, message)
+		return p.RedirectWithError(w, r, mailAccountsPath, message)
 	}
 
 	id, err := p.deps.Accounts.FinishSignIn(r.Context(), who.Actor, p.mailRedirect(), q.Get("state"), q.Get("code"))
@@ -233,7 +233,7 @@ func (p *Pages) TestMailAccount(w http.ResponseWriter, r *http.Request, who *ses
 		return p.showStoredAccount(w, r, who, mailAccountData{}, err)
 	}
 	message := "Sending a test email. Reload this page in a minute to see the result."
-	return p.Done(w, r, mailAccountsPath+"/"+id, message)
+	return p.RedirectWithSuccess(w, r, mailAccountsPath+"/"+id, message)
 }
 
 // RemoveMailAccount handles POST /mail-accounts/{id}/remove.

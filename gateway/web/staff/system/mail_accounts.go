@@ -183,7 +183,7 @@ type mailAccountData struct {
 	Warnings     []string
 	Facts        []mailTestResult
 	Advice       []string
-	Tested       session.FormatTime
+	Tested       session.DisplayTime
 	Redirect     string // redirect URL to register with the provider
 	SignsIn      bool   // the account needs interactive OAuth authorization
 	Ways         []mailAuthMethod
@@ -269,7 +269,7 @@ func (p *Pages) showStoredAccount(
 	w http.ResponseWriter, r *http.Request, who *session.Identity, data mailAccountData, stepErr error,
 ) error {
 	var refusal form.ValidationError
-	if err := refusal.Take(adminops.ExplainMail(stepErr)); err != nil {
+	if err := refusal.CaptureError(adminops.ExplainMail(stepErr)); err != nil {
 		return err
 	}
 	if stepErr != nil {

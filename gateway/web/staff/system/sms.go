@@ -128,7 +128,7 @@ func (p *Pages) SaveSMSNumber(w http.ResponseWriter, r *http.Request, who *sessi
 	}
 
 	message := "Saved. " + describeEmptyFields(r, x, n.Settings.Gateway) + "Check the gateway’s configuration, then test the connection."
-	return p.Done(w, r, smsURL(n.Settings.Number), message)
+	return p.RedirectWithSuccess(w, r, smsURL(n.Settings.Number), message)
 }
 
 // describeEmptyFields names the fields of an edited number that were emptied, but still have a

@@ -148,7 +148,7 @@ func (p *Pages) AddWebhook(w http.ResponseWriter, r *http.Request, who *session.
 	case err != nil:
 		return p.showWebhooks(w, r, who, webhooksData{Typed: x}, err)
 	case secret == "":
-		return p.Done(w, r, webhooksPath, "The webhook "+id+" was added. Send a test to see whether it works.")
+		return p.RedirectWithSuccess(w, r, webhooksPath, "The webhook "+id+" was added. Send a test to see whether it works.")
 	}
 
 	return p.showWebhooks(w, r, who, webhooksData{
@@ -166,14 +166,14 @@ func (p *Pages) TestWebhook(w http.ResponseWriter, r *http.Request, who *session
 	case err != nil:
 		return err
 	case result.Answer == desk.WebhookAccepted:
-		return p.Done(w, r, webhooksPath, "The test message to "+id+" was accepted. Check that it arrives.")
+		return p.RedirectWithSuccess(w, r, webhooksPath, "The test message to "+id+" was accepted. Check that it arrives.")
 	case result.Accepted:
-		return p.Done(w, r, webhooksPath, "The test message to "+id+" was delivered.")
+		return p.RedirectWithSuccess(w, r, webhooksPath, "The test message to "+id+" was delivered.")
 	case result.Answer == "":
-		return p.NotDone(w, r, webhooksPath, "There is no response from "+id+" yet. Reload this page in a minute.")
+		return p.RedirectWithError(w, r, webhooksPath, "There is no response from "+id+" yet. Reload this page in a minute.")
 	}
 
-	return p.NotDone(w, r, webhooksPath, "The test message to "+id+" wasn’t delivered. "+asSentence(result.Answer))
+	return p.RedirectWithError(w, r, webhooksPath, "The test message to "+id+" wasn’t delivered. "+asSentence(result.Answer))
 }
 
 // RemoveWebhook handles POST /webhooks/{id}/remove.

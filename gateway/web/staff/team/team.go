@@ -133,7 +133,7 @@ func (p Page) Send(w http.ResponseWriter, r *http.Request, who *session.Identity
 	}
 
 	if warning != "" {
-		p.Warn(w, r, "Sent. "+warning)
+		p.FlashError(w, r, "Sent. "+warning)
 	}
 	return session.Redirect(w, r, urlOf(scope)+"#sent")
 }

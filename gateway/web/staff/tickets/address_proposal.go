@@ -54,7 +54,7 @@ func (p *Pages) acceptAddress(w http.ResponseWriter, r *http.Request, who *sessi
 	replies := entryNumbers(shown)
 	result, err := p.ops(r, who).AcceptAddress(r.Context(), n, r.PostFormValue("accept"), replies)
 	if e := session.Refusal(err, desk.Conflict); e != nil && e.Field == desk.FieldProposal {
-		return p.NotDone(w, r, returnURL(r, n), "Nothing was changed: the proposed address or the replies are no longer those that you saw.")
+		return p.RedirectWithError(w, r, returnURL(r, n), "Nothing was changed: the proposed address or the replies are no longer those that you saw.")
 	}
 
 	text := withCancelledMail("Address changed.", result)
@@ -63,7 +63,7 @@ func (p *Pages) acceptAddress(w http.ResponseWriter, r *http.Request, who *sessi
 	}
 
 	text += " Resending " + wording.CountPlain(len(replies), "email") + "."
-	return p.Done(w, r, withParam(returnURL(r, n), resentParam, shown), text)
+	return p.RedirectWithSuccess(w, r, withParam(returnURL(r, n), resentParam, shown), text)
 }
 
 // withCancelledMail extends the confirmation of an address change, if that cancelled an unsent reply.
@@ -105,7 +105,7 @@ func (p *Pages) undoResend(w http.ResponseWriter, r *http.Request, who *session.
 
 	const kept = " The ticket keeps the new address. If that is wrong, edit the patron."
 	if missed > 0 {
-		return p.NotDone(w, r, returnURL(r, n), wording.CountPlain(missed, "email")+" could no longer be cancelled."+kept)
+		return p.RedirectWithError(w, r, returnURL(r, n), wording.CountPlain(missed, "email")+" could no longer be cancelled."+kept)
 	}
-	return p.Done(w, r, returnURL(r, n), "Sending cancelled."+kept)
+	return p.RedirectWithSuccess(w, r, returnURL(r, n), "Sending cancelled."+kept)
 }

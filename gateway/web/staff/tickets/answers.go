@@ -37,9 +37,9 @@ type suggestionList struct {
 // maxTitle limits the length of a suggestion's title.
 const maxTitle = 160
 
-// Answers handles GET /answers?chat=N&q=TEXT and returns suggested answers, best first. Without q,
+// SuggestedAnswers handles GET /answers?chat=N&q=TEXT and returns suggested answers, best first. Without q,
 // it uses the patron's last question, and replies=1 appends all saved replies, most used first.
-func (p *Pages) Answers(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+func (p *Pages) SuggestedAnswers(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	q := r.URL.Query()
 	chat, ok := form.Number(q.Get("chat"), 1<<53)
 	text := form.Text(q.Get("q"))

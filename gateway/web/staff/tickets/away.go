@@ -47,8 +47,8 @@ type awayRow struct {
 	Deputy string // name; "" if there is none
 }
 
-// AwayPage handles GET /away?for=ACCOUNT. Without an account, the form is the user's own.
-func (p *Pages) AwayPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+// OutOfOfficePage handles GET /away?for=ACCOUNT. Without an account, the form is the user's own.
+func (p *Pages) OutOfOfficePage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	return p.showAway(w, r, who, nil)
 }
 
@@ -121,8 +121,8 @@ func (p *Pages) readColleaguesOutOfOffice(rd desk.Reader, who *session.Identity)
 	return rows
 }
 
-// SetAway handles POST /away?for=ACCOUNT, which sets the return date and deputy of the user or a colleague.
-func (p *Pages) SetAway(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+// SetOutOfOffice handles POST /away?for=ACCOUNT, which sets the return date and deputy of the user or a colleague.
+func (p *Pages) SetOutOfOffice(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	const wrongDay = "Choose a date between tomorrow and a year from now."
 	member, err := p.outOfOfficeMember(r, who)
 	if err != nil {
@@ -174,7 +174,7 @@ func (p *Pages) SetAway(w http.ResponseWriter, r *http.Request, who *session.Ide
 	notice, _ := desk.Get(r.Context(), p.Store, who.Actor, func(rd desk.Reader) string { // it is saved either way
 		return coveredTicketsNotice(rd, member.Account, deputy)
 	})
-	return p.Done(w, r, path, message+notice)
+	return p.RedirectWithSuccess(w, r, path, message+notice)
 }
 
 // coveredTicketsNotice says where an absent owner's waiting tickets are, except those that the deputy has.

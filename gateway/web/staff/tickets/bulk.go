@@ -52,14 +52,14 @@ func (p *Pages) finishBulk(
 	text := wording.CountPlain(done, noun) + " " + action
 	switch {
 	case done+refused == 0:
-		return p.NotDone(w, r, to, "Nothing was selected: tick the boxes first.")
+		return p.RedirectWithError(w, r, to, "Nothing was selected: tick the boxes first.")
 	case refused == 0:
-		return p.Done(w, r, to, text+".")
+		return p.RedirectWithSuccess(w, r, to, text+".")
 	case done == 0:
-		return p.NotDone(w, r, to, "Nothing was changed: "+why+".")
+		return p.RedirectWithError(w, r, to, "Nothing was changed: "+why+".")
 	}
 
-	return p.NotDone(w, r, to, fmt.Sprintf("%s; %d skipped: %s.", text, refused, why))
+	return p.RedirectWithError(w, r, to, fmt.Sprintf("%s; %d skipped: %s.", text, refused, why))
 }
 
 // withRemark appends a sentence, which may be empty, to the action of finishBulk.
@@ -75,7 +75,7 @@ func (p *Pages) DismissMany(w http.ResponseWriter, r *http.Request, who *session
 	numbers := parseSelection(r.PostForm["chat"])
 	why := form.Field(r, "why")
 	if why == "" && len(numbers) > 0 {
-		return p.NotDone(w, r, "/missed", "Nothing was changed: enter a reason for dismissing them.")
+		return p.RedirectWithError(w, r, "/missed", "Nothing was changed: enter a reason for dismissing them.")
 	}
 
 	var dismissed []uint64
@@ -83,7 +83,7 @@ func (p *Pages) DismissMany(w http.ResponseWriter, r *http.Request, who *session
 	for _, n := range numbers {
 		result, rejected, err := p.submitOne(r, who, n, &desk.DismissChat{Chat: n, Why: why})
 		if session.Refusal(err, desk.Invalid) != nil {
-			return p.NotDone(w, r, "/missed", "Nothing was changed: the reason is longer than 500 characters.")
+			return p.RedirectWithError(w, r, "/missed", "Nothing was changed: the reason is longer than 500 characters.")
 		}
 		if err != nil {
 			return err
@@ -109,7 +109,7 @@ func (p *Pages) DismissOverlooked(w http.ResponseWriter, r *http.Request, who *s
 	if _, err := p.ops(r, who).DismissOverlooked(r.Context()); err != nil {
 		return err
 	}
-	return p.Done(w, r, "/tickets", "List dismissed. The tickets are unchanged.")
+	return p.RedirectWithSuccess(w, r, "/tickets", "List dismissed. The tickets are unchanged.")
 }
 
 // AssignMany handles POST /tickets/assign, which assigns or unassigns the selected tickets.
@@ -121,7 +121,7 @@ func (p *Pages) AssignMany(w http.ResponseWriter, r *http.Request, who *session.
 
 	switch to {
 	case "":
-		return p.NotDone(w, r, listURL(r), "Nothing was changed: choose an assignee.")
+		return p.RedirectWithError(w, r, listURL(r), "Nothing was changed: choose an assignee.")
 	case unassignedValue:
 		to = ""
 	}
@@ -148,7 +148,7 @@ func (p *Pages) AssignMany(w http.ResponseWriter, r *http.Request, who *session.
 func (p *Pages) MoveMany(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	department := r.PostFormValue("department")
 	if department == "" {
-		return p.NotDone(w, r, listURL(r), "Nothing was changed: choose a department.")
+		return p.RedirectWithError(w, r, listURL(r), "Nothing was changed: choose a department.")
 	}
 
 	numbers := parseSelection(r.PostForm["ticket"])
@@ -157,7 +157,7 @@ func (p *Pages) MoveMany(w http.ResponseWriter, r *http.Request, who *session.Id
 		return err
 	}
 	if len(numbers) > 0 && result.Done+len(result.Refused) == 0 {
-		return p.NotDone(w, r, listURL(r), "Nothing was changed: the tickets are already in that department, or no longer available.")
+		return p.RedirectWithError(w, r, listURL(r), "Nothing was changed: the tickets are already in that department, or no longer available.")
 	}
 
 	action := "moved"
@@ -173,7 +173,7 @@ func (p *Pages) MoveMany(w http.ResponseWriter, r *http.Request, who *session.Id
 func (p *Pages) TagMany(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	typed := form.Field(r, "tag")
 	if strings.Trim(typed, ", ") == "" {
-		return p.NotDone(w, r, listURL(r), noTagEntered)
+		return p.RedirectWithError(w, r, listURL(r), noTagEntered)
 	}
 
 	// The field suggests the tags of all departments in the list, which stay whole in any of them.
@@ -210,7 +210,7 @@ func (p *Pages) editMany(w http.ResponseWriter, r *http.Request, who *session.Id
 
 // listURL returns the URL of the ticket list from which a form was submitted.
 func listURL(r *http.Request) string {
-	to := session.OwnPath(r.PostFormValue("back"))
+	to := session.LocalPath(r.PostFormValue("back"))
 	if u, err := url.Parse(to); err != nil || u.Path != "/tickets" {
 		return "/tickets"
 	}

@@ -34,8 +34,8 @@ type newTicketData struct {
 	Superseded bool   // another window has changed the stored form
 }
 
-// NewPage handles GET /tickets/new.
-func (p *Pages) NewPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+// NewTicketPage handles GET /tickets/new.
+func (p *Pages) NewTicketPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	return p.showNewTicket(w, r, who, ticketops.NewTicket{Department: firstDepartment(who)}, nil)
 }
 
@@ -144,9 +144,9 @@ func (p *Pages) Create(w http.ResponseWriter, r *http.Request, who *session.Iden
 		message += " " + wording.ReplyQueued(p.ticketMailStalled(r, who, reply.Ticket))
 	}
 
-	finish := p.Done
+	finish := p.RedirectWithSuccess
 	if reply.AssignError != nil {
-		finish = p.NotDone
+		finish = p.RedirectWithError
 		message += " It could not be assigned to that colleague."
 	} else if notice := p.ops(r, who).OutOfOfficeNotice(r.Context(), cmd.Assignee, p.Now(), reply.Ticket); notice != "" {
 		message += " " + notice

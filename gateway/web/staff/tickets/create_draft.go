@@ -72,7 +72,7 @@ func (p *Pages) SaveNewTicketDraft(w http.ResponseWriter, r *http.Request, who *
 		return err
 	}
 	if r.PostForm.Has("discard") {
-		return p.Done(w, r, "/tickets/new", "Draft discarded.")
+		return p.RedirectWithSuccess(w, r, "/tickets/new", "Draft discarded.")
 	}
 	return session.WriteJSON(w, draftResponse{Version: version})
 }

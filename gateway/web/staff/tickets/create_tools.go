@@ -14,8 +14,8 @@ import (
 // NewFilesPath is the route for uploading attachments to a new ticket's first reply.
 const NewFilesPath = "/tickets/new/files"
 
-// AttachToNew handles POST /tickets/new/files. It stores a file to be sent with the first reply.
-func (p *Pages) AttachToNew(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+// AttachToNewTicket handles POST /tickets/new/files. It stores a file to be sent with the first reply.
+func (p *Pages) AttachToNewTicket(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	f, err := p.receiveUpload(r, who)
 	if err != nil {
 		return err
@@ -26,9 +26,9 @@ func (p *Pages) AttachToNew(w http.ResponseWriter, r *http.Request, who *session
 // maxSearchedQuestion limits how much of a new ticket's question is used to suggest answers.
 const maxSearchedQuestion = 400
 
-// AnswersForNew handles POST /tickets/new/answers. It is like Answers, with the fields of the Create
+// AnswersForNewTicket handles POST /tickets/new/answers. It is like Answers, with the fields of the Create
 // ticket form. They are posted to keep the patron's details out of proxy logs.
-func (p *Pages) AnswersForNew(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+func (p *Pages) AnswersForNewTicket(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	unsaved := &desk.Ticket{
 		Department: form.Field(r, "department"),
 		Subject:    form.Field(r, "subject"),
@@ -44,8 +44,8 @@ func (p *Pages) AnswersForNew(w http.ResponseWriter, r *http.Request, who *sessi
 	return p.writeSuggestions(w, r, found, p.Console.HoldingReplies(r.Context(), who.Actor, 0))
 }
 
-// LookUpForNew handles POST /tickets/new/lookup, which searches the patron directory for "q".
-func (p *Pages) LookUpForNew(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+// LookUpForNewTicket handles POST /tickets/new/lookup, which searches the patron directory for "q".
+func (p *Pages) LookUpForNewTicket(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	view := patronView{People: []personView{}}
 	if err := p.lookUp(r, who, form.Field(r, "q"), &view); err != nil {
 		return err

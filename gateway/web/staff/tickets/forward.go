@@ -25,7 +25,7 @@ type forwardForm struct {
 
 type forwardOption struct {
 	ticketops.ForwardOption
-	Time session.FormatTime
+	Time session.DisplayTime
 }
 
 // fromReply is the value of forwardParam after a reply has become a forward.
@@ -74,7 +74,7 @@ func (p *Pages) SaveForwardDraft(w http.ResponseWriter, r *http.Request, who *se
 // Forward handles POST /tickets/{ticket}/forward.
 func (p *Pages) Forward(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
 	if !isFormAuthor(r, who) {
-		return p.NotDone(w, r, returnURL(r, n), wrongAuthorMessage)
+		return p.RedirectWithError(w, r, returnURL(r, n), wrongAuthorMessage)
 	}
 
 	f := &forwardForm{ForwardDraft: postedForward(r)}
@@ -115,7 +115,7 @@ func (p *Pages) Forward(w http.ResponseWriter, r *http.Request, who *session.Ide
 	if p.ticketMailStalled(r, who, n) {
 		status = wording.QueuedWithoutAccount
 	}
-	return p.Done(w, r, afterSend(returnURL(r, n)), "Your forward is "+status+". The patron won’t see it.")
+	return p.RedirectWithSuccess(w, r, afterSend(returnURL(r, n)), "Your forward is "+status+". The patron won’t see it.")
 }
 
 // startsForward reports whether a reply goes only to newly typed addresses. Forms without the

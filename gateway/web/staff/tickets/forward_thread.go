@@ -37,8 +37,8 @@ type forwardCard struct {
 	Name   string
 	Copy   *desk.TicketEntry // see desk.ForwardCopy
 	Status string
-	Time   session.FormatTime // of Status
-	New    bool               // it has a reply that the user has not seen
+	Time   session.DisplayTime // of Status
+	New    bool                // it has a reply that the user has not seen
 
 	FirstMessage uint64 // the entry that can be forwarded to another address, or 0
 	CanStop      bool   // it offers Stop waiting

@@ -53,10 +53,10 @@ func (p *Pages) useInReply(w http.ResponseWriter, r *http.Request, who *session.
 
 	page := withParam(returnURL(r, forward.Parent), writeParam, "reply")
 	if len(missing) > 0 {
-		return p.NotDone(w, r, page, "Copied to your draft, without "+wording.Truncate(wording.List(missing), 150)+
+		return p.RedirectWithError(w, r, page, "Copied to your draft, without "+wording.Truncate(wording.List(missing), 150)+
 			". A reply can have up to 20 readable files, and 10 MB in total.")
 	}
-	return p.Done(w, r, page, "Copied to your draft. Check what the patron should see before you send it.")
+	return p.RedirectWithSuccess(w, r, page, "Copied to your draft. Check what the patron should see before you send it.")
 }
 
 // copyAttachment makes attachment i of an email an upload of the user.

@@ -105,9 +105,9 @@ func isTruncated(e *desk.TicketEntry) bool {
 	return slices.ContainsFunc(e.Problems, func(p string) bool { return strings.HasPrefix(p, "too large") })
 }
 
-// Mailed loads the entry named in the request path and audits the read. It returns NotFound unless
+// LoadMailEntry loads the entry named in the request path and audits the read. It returns NotFound unless
 // the entry has a stored original email, or the path names an attachment that was saved from it.
-func (p *Pages) Mailed(r *http.Request, who *session.Identity) (*desk.TicketEntry, error) {
+func (p *Pages) LoadMailEntry(r *http.Request, who *session.Identity) (*desk.TicketEntry, error) {
 	ticket, err := form.PathNumber(r, "ticket")
 	if err != nil {
 		return nil, err

@@ -48,7 +48,7 @@ func readMergePreview(rd desk.Reader, number, into uint64) *mergePreview {
 func (p *Pages) Merge(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
 	into, err := strconv.ParseUint(strings.TrimPrefix(strings.TrimSpace(r.PostFormValue("into")), "#"), 10, 53)
 	if err != nil || into == 0 {
-		return p.NotDone(w, r, returnURL(r, n), "Not merged: enter the other ticket’s number.")
+		return p.RedirectWithError(w, r, returnURL(r, n), "Not merged: enter the other ticket’s number.")
 	}
 
 	if r.PostForm.Has("preview") {
@@ -67,15 +67,15 @@ func (p *Pages) Merge(w http.ResponseWriter, r *http.Request, who *session.Ident
 	switch {
 	case errors.Is(err, ticketops.ErrNoTarget):
 		message := fmt.Sprintf("Not merged: there is no ticket %d that you can access.", into)
-		return p.NotDone(w, r, returnURL(r, n), message)
+		return p.RedirectWithError(w, r, returnURL(r, n), message)
 	case errors.Is(err, ticketops.ErrSpamTarget):
 		message := fmt.Sprintf("Not merged: ticket %d is spam. Is the number right?", into)
-		return p.NotDone(w, r, returnURL(r, n), message)
+		return p.RedirectWithError(w, r, returnURL(r, n), message)
 	case err != nil || result.Ticket == nil:
 		return p.finish(w, r, n, "Tickets merged.", err)
 	}
 
-	return p.Done(w, r, withUndo(returnURL(r, result.Ticket.Number), result.Change), "Tickets merged.")
+	return p.RedirectWithSuccess(w, r, withUndo(returnURL(r, result.Ticket.Number), result.Change), "Tickets merged.")
 }
 
 // maxMergeOffers limits the tickets offered for merging. Others can be entered by number.

@@ -135,7 +135,7 @@ func (p *Pages) reuseReply(w http.ResponseWriter, r *http.Request, who *session.
 	}
 
 	page := withParam(returnURL(r, t.Number), writeParam, "reply")
-	return p.Done(w, r, page, "The reply to "+change.Old+" is in your draft. Check who it goes to before you send it.")
+	return p.RedirectWithSuccess(w, r, page, "The reply to "+change.Old+" is in your draft. Check who it goes to before you send it.")
 }
 
 // forwardAgain fills the Forward form from a message of a forward, without its recipients.
@@ -167,7 +167,7 @@ func (p *Pages) forwardAgain(w http.ResponseWriter, r *http.Request, who *sessio
 
 	page := withParam(returnURL(r, forward.Parent), forwardParam, "new")
 	if !stored.Empty() {
-		return p.NotDone(w, r, page, "You already have an unsent forward. Send or discard it first.")
+		return p.RedirectWithError(w, r, page, "You already have an unsent forward. Send or discard it first.")
 	}
 
 	f.Files, err = p.copyFiles(r, who, sent)
@@ -177,7 +177,7 @@ func (p *Pages) forwardAgain(w http.ResponseWriter, r *http.Request, who *sessio
 	if err != nil {
 		return p.finish(w, r, forward.Parent, "", err)
 	}
-	return p.Done(w, r, page, "Copied from the forward to "+forward.Email+". Enter the new address, and check what it includes.")
+	return p.RedirectWithSuccess(w, r, page, "Copied from the forward to "+forward.Email+". Enter the new address, and check what it includes.")
 }
 
 func canForwardAgain(t *desk.Ticket, e *desk.TicketEntry) bool {

@@ -21,7 +21,7 @@ import (
 type missedRow struct {
 	triage.Missed
 	Where   string // the department's name
-	When    session.FormatTime
+	When    session.DisplayTime
 	Took    string // how long the patron waited
 	Email   string
 	Typed   []string // addresses in the patron's messages
@@ -92,12 +92,12 @@ func (p *Pages) ClaimMissed(w http.ResponseWriter, r *http.Request, who *session
 		return err
 	}
 	if a.Refused != nil {
-		return p.NotDone(w, r, "/missed", a.OnPage())
+		return p.RedirectWithError(w, r, "/missed", a.OnPage())
 	}
 	if r.PostFormValue("open") == "board" { // without JavaScript, the form sends another value first
 		return session.Redirect(w, r, fmt.Sprint("/board#chat-", n))
 	}
-	return p.Done(w, r, session.ChatURL(n), a.OnPage())
+	return p.RedirectWithSuccess(w, r, session.ChatURL(n), a.OnPage())
 }
 
 // OpenTicketOfMissed handles POST /missed/{chat}/ticket, which creates a ticket from a missed chat.
@@ -106,20 +106,20 @@ func (p *Pages) OpenTicketOfMissed(w http.ResponseWriter, r *http.Request, who *
 	reply, err := p.ops(r, who).Create(r.Context(), ticketops.NewTicket{Chat: n, Email: email})
 	if e := session.Refusal(err, desk.Invalid, desk.NeedsEmail); e != nil && e.Field == desk.FieldEmail {
 		message := fmt.Sprintf("No ticket was created: “%s” is not a valid email address.", wording.FirstWords(email, 80))
-		return p.NotDone(w, r, "/missed", message)
+		return p.RedirectWithError(w, r, "/missed", message)
 	}
 	if e := session.Refusal(err, desk.Invalid); e != nil {
-		return p.NotDone(w, r, "/missed", "No ticket was created: "+wording.Refusal(e, nil)+".")
+		return p.RedirectWithError(w, r, "/missed", "No ticket was created: "+wording.Refusal(e, nil)+".")
 	}
 	if err != nil {
 		return err
 	}
 	if reply.Value == desk.ResultPending || reply.Ticket == 0 {
 		message := fmt.Sprintf("Chat %d has no email address yet. If the patron still has the chat open, they are asked for one, and the ticket is created when they enter it.", n)
-		return p.NotDone(w, r, "/missed", message)
+		return p.RedirectWithError(w, r, "/missed", message)
 	}
 
-	return p.Done(w, r, ticketURL(reply.Ticket), fmt.Sprintf("Chat %d continues as ticket %d.", n, reply.Ticket))
+	return p.RedirectWithSuccess(w, r, ticketURL(reply.Ticket), fmt.Sprintf("Chat %d continues as ticket %d.", n, reply.Ticket))
 }
 
 // DismissMissed handles POST /missed/{chat}/dismiss, which dismisses a missed chat with a reason.
@@ -130,9 +130,9 @@ func (p *Pages) DismissMissed(w http.ResponseWriter, r *http.Request, who *sessi
 		return err
 	}
 	if a.Refused != nil || a.Reply.Seq == 0 {
-		return p.NotDone(w, r, "/missed", a.OnPage())
+		return p.RedirectWithError(w, r, "/missed", a.OnPage())
 	}
-	return p.Done(w, r, afterDismissal(n), a.OnPage())
+	return p.RedirectWithSuccess(w, r, afterDismissal(n), a.OnPage())
 }
 
 // afterDismissal returns the URL of the missed list, with Undo for the chats.
@@ -263,22 +263,22 @@ func (p *Pages) ContactPatron(w http.ResponseWriter, r *http.Request, who *sessi
 	result, err := p.ops(r, who).ContactPatron(r.Context(), cmd)
 	if e := session.Refusal(err, desk.Busy, desk.Exists, desk.NotAllowed, desk.Invalid); e != nil && e.Field != "" {
 		reason := wording.Refusal(e, map[string]string{"chat": strconv.FormatUint(n, 10)})
-		return p.NotDone(w, r, "/missed", "Nothing was sent: "+reason+".")
+		return p.RedirectWithError(w, r, "/missed", "Nothing was sent: "+reason+".")
 	}
 	if err != nil {
 		return err
 	}
 	message := fmt.Sprintf("%s will be asked by email whether they tried to chat. Their reply will appear in this ticket.", cmd.Name)
-	return p.Done(w, r, afterSend(ticketURL(result.Ticket)), message)
+	return p.RedirectWithSuccess(w, r, afterSend(ticketURL(result.Ticket)), message)
 }
 
-// WrongPerson handles POST /tickets/{ticket}/wrong-person, for a look-up email that went to someone of
+// MarkWrongPerson handles POST /tickets/{ticket}/wrong-person, for a look-up email that went to someone of
 // the same name.
-func (p *Pages) WrongPerson(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
+func (p *Pages) MarkWrongPerson(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
 	chat, _ := form.Number(r.PostFormValue("chat"), 1<<53)
 	_, message, err := p.ops(r, who).MarkWrongPerson(r.Context(), n, chat)
 	if e := session.Refusal(err, desk.NotFound); e != nil && e.Field == desk.FieldChat {
-		return p.NotDone(w, r, ticketURL(n), "Nothing was changed: this ticket is no longer linked to that chat.")
+		return p.RedirectWithError(w, r, ticketURL(n), "Nothing was changed: this ticket is no longer linked to that chat.")
 	}
 	return p.finish(w, r, n, message, err)
 }

@@ -21,7 +21,7 @@ type dismissedList struct {
 type dismissedRow struct {
 	Number          uint64
 	Name, First, By string
-	When            session.FormatTime
+	When            session.DisplayTime
 }
 
 func (p *Pages) readDismissed(rd desk.Reader, department string) dismissedList {

@@ -54,7 +54,7 @@ func (p *Pages) finishEdit(w http.ResponseWriter, r *http.Request, n uint64, res
 	case err != nil:
 		return p.finish(w, r, n, text, err)
 	case result.Ticket == nil:
-		return p.Done(w, r, originListURL(r), strings.TrimSpace(fmt.Sprintf("Ticket %d was transferred. %s", n, result.Warning)))
+		return p.RedirectWithSuccess(w, r, originListURL(r), strings.TrimSpace(fmt.Sprintf("Ticket %d was transferred. %s", n, result.Warning)))
 	}
-	return p.Done(w, r, withUndo(returnURL(r, n), result.Change), strings.TrimSpace(text+" "+result.Warning))
+	return p.RedirectWithSuccess(w, r, withUndo(returnURL(r, n), result.Change), strings.TrimSpace(text+" "+result.Warning))
 }

@@ -26,16 +26,16 @@ type Replier interface {
 type mailRow struct {
 	*desk.MailOut
 	Subject string
-	At      session.FormatTime
+	At      session.DisplayTime
 	State   mailState
 }
 
 // mailState describes an email's delivery status for display.
 type mailState struct {
-	Word  string             // "sent", "not sent yet", …
-	Kind  string             // CSS class: good, wait or bad
-	Until session.FormatTime // end of the undo window, or time of the next retry
-	Why   string             // last error from the mail server
+	Word  string              // "sent", "not sent yet", …
+	Kind  string              // CSS class: good, wait or bad
+	Until session.DisplayTime // end of the undo window, or time of the next retry
+	Why   string              // last error from the mail server
 	Late  bool
 }
 
@@ -233,5 +233,5 @@ func (p *Pages) ReplyAsPatron(w http.ResponseWriter, r *http.Request, who *sessi
 		return err
 	}
 
-	return p.Done(w, r, ticketURL(m.Ticket), "The patron’s reply has arrived by email.")
+	return p.RedirectWithSuccess(w, r, ticketURL(m.Ticket), "The patron’s reply has arrived by email.")
 }

@@ -25,9 +25,9 @@ var sampleEmail = DemoEmail{
 		"[picture: " + DemoPicture + "]\nCould you find it for me by Friday?",
 }
 
-// EmailLibrary handles POST /outbox/incoming, in the demo only. It opens the new ticket, which the
+// SimulateIncomingEmail handles POST /outbox/incoming, in the demo only. It opens the new ticket, which the
 // list would show below the sample data.
-func (p *Pages) EmailLibrary(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+func (p *Pages) SimulateIncomingEmail(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	if p.deps.EmailLibrary == nil {
 		return &desk.Error{Code: desk.NotFound, Field: desk.FieldMail}
 	}
@@ -63,5 +63,5 @@ func (p *Pages) EmailLibrary(w http.ResponseWriter, r *http.Request, who *sessio
 	if err == nil && len(newest) > 0 && newest[0].Subject == email.Subject {
 		next = ticketURL(newest[0].Number)
 	}
-	return p.Done(w, r, next, "The library has received “"+email.Subject+"” by email.")
+	return p.RedirectWithSuccess(w, r, next, "The library has received “"+email.Subject+"” by email.")
 }

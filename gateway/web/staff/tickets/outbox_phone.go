@@ -48,18 +48,18 @@ func (p *Pages) readDemoPhone(rd desk.Reader, r *http.Request) *phoneView {
 	return &phoneView{Number: demoPhone, Open: r.URL.Query().Has("phone"), Texts: texts[max(0, len(texts)-maxDemoTexts):]}
 }
 
-// TextLibrary handles POST /outbox/text, in the demo only.
-func (p *Pages) TextLibrary(w http.ResponseWriter, r *http.Request, _ *session.Identity) error {
+// SimulateIncomingSMS handles POST /outbox/text, in the demo only.
+func (p *Pages) SimulateIncomingSMS(w http.ResponseWriter, r *http.Request, _ *session.Identity) error {
 	if p.deps.TextLibrary == nil {
 		return &desk.Error{Code: desk.NotFound, Field: desk.FieldMail}
 	}
 
 	text := form.Text(r.PostFormValue("text"))
 	if text == "" || desk.SMSLength(text) > desk.MaxSMSLength {
-		return p.NotDone(w, r, demoPhoneURL, "Enter the patron’s text, up to 1,600 characters.")
+		return p.RedirectWithError(w, r, demoPhoneURL, "Enter the patron’s text, up to 1,600 characters.")
 	}
 	if err := p.deps.TextLibrary(r.Context(), demoPhone, text); err != nil {
 		return err
 	}
-	return p.Done(w, r, demoPhoneURL, "The library has received the text. Answer it under Tickets.")
+	return p.RedirectWithSuccess(w, r, demoPhoneURL, "The library has received the text. Answer it under Tickets.")
 }

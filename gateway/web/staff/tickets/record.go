@@ -32,8 +32,8 @@ func recordURL(department, at, id string) string {
 	return "/record?" + query.Encode()
 }
 
-// Record handles POST /record.
-func (p *Pages) Record(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+// RecordQuestion handles POST /record.
+func (p *Pages) RecordQuestion(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	d, err := session.Read(p.Service, r, who, desk.Reader.Department, r.PostFormValue("department"))
 	if err != nil {
 		return p.notRecorded(w, r, "/record", err)
@@ -51,7 +51,7 @@ func (p *Pages) Record(w http.ResponseWriter, r *http.Request, who *session.Iden
 	if at != "" {
 		asked, err := time.ParseInLocation(localTimeLayout, at, rota.Zone(d))
 		if err != nil {
-			return p.NotDone(w, r, recordURL(d.ID, "", ""), "Not saved: enter both a date and a time.")
+			return p.RedirectWithError(w, r, recordURL(d.ID, "", ""), "Not saved: enter both a date and a time.")
 		}
 		cmd.At = max(desk.TimeOf(asked), 1) // 0 would mean now
 	}
@@ -66,7 +66,7 @@ func (p *Pages) Record(w http.ResponseWriter, r *http.Request, who *session.Iden
 // notRecorded redirects to page with the reason for a refusal. It returns other errors.
 func (p *Pages) notRecorded(w http.ResponseWriter, r *http.Request, page string, err error) error {
 	if refusal := session.Refusal(err, desk.Invalid, desk.NotFound, desk.Conflict); refusal != nil {
-		return p.NotDone(w, r, page, "Not saved: "+wording.Refusal(refusal, nil)+".")
+		return p.RedirectWithError(w, r, page, "Not saved: "+wording.Refusal(refusal, nil)+".")
 	}
 	return err
 }
@@ -82,7 +82,7 @@ func (p *Pages) SetRecordDetails(w http.ResponseWriter, r *http.Request, who *se
 	at := form.Field(r, "at")
 	spent, ok := form.Number(r.PostFormValue("spent"), uint64(desk.TimeSpentLong))
 	if !ok {
-		return p.NotDone(w, r, recordURL(q.Department, at, q.ID), "Not saved: choose the time spent from the list.")
+		return p.RedirectWithError(w, r, recordURL(q.Department, at, q.ID), "Not saved: choose the time spent from the list.")
 	}
 
 	details := desk.QuestionDetails{
@@ -124,7 +124,7 @@ func (p *Pages) SetRecordDetails(w http.ResponseWriter, r *http.Request, who *se
 	if result.CardMasked {
 		message += " A number that looked like a payment card was removed."
 	}
-	return p.Done(w, r, recordURL(q.Department, at, ""), message)
+	return p.RedirectWithSuccess(w, r, recordURL(q.Department, at, ""), message)
 }
 
 // UndoRecord handles POST /record/{question}/undo.
@@ -138,5 +138,5 @@ func (p *Pages) UndoRecord(w http.ResponseWriter, r *http.Request, who *session.
 	if err != nil {
 		return p.notRecorded(w, r, page, err)
 	}
-	return p.Done(w, r, page, "The question is no longer counted.")
+	return p.RedirectWithSuccess(w, r, page, "The question is no longer counted.")
 }

@@ -101,8 +101,8 @@ type recentQuestion struct {
 	URL                 string // "" if the user may not change it
 }
 
-// RecordPage handles GET /record.
-func (p *Pages) RecordPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+// RecordQuestionPage handles GET /record.
+func (p *Pages) RecordQuestionPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	data := &recordData{}
 	page := session.Page{Title: "Record a question", Section: "/record", Data: data}
 

@@ -32,8 +32,8 @@ const (
 	scopeQuestions desk.SearchScope = "questions" // likewise, its recorded questions
 )
 
-// Finder is the node's search.
-type Finder interface {
+// Searcher is the node's search.
+type Searcher interface {
 	desk.Searcher
 	// Count returns the total, facets and FAQs of a search, without any hits.
 	Count(ctx context.Context, actor desk.Actor, scope desk.SearchScope, query string) (desk.SearchResults, error)
@@ -188,7 +188,7 @@ func (p *Pages) find(ctx context.Context, actor desk.Actor, data *searchData, re
 
 // widenFacets recounts the facet of each applied filter without that filter, so that its menu still
 // offers the other values.
-func (s *searchData) widenFacets(ctx context.Context, searcher Finder, actor desk.Actor) error {
+func (s *searchData) widenFacets(ctx context.Context, searcher Searcher, actor desk.Actor) error {
 	facets := map[string][]desk.FacetCount{}
 	maps.Copy(facets, s.Found.Facets)
 
@@ -209,7 +209,7 @@ func (s *searchData) widenFacets(ctx context.Context, searcher Finder, actor des
 }
 
 // countTabs builds the tabs above search results.
-func (s *searchData) countTabs(ctx context.Context, searcher Finder, actor desk.Actor) error {
+func (s *searchData) countTabs(ctx context.Context, searcher Searcher, actor desk.Actor) error {
 	if s.Params["q"] == "" {
 		return nil
 	}

@@ -23,7 +23,7 @@ type hitView struct {
 	desk.SearchHit
 	Link    string
 	Where   string
-	When    session.FormatTime
+	When    session.DisplayTime
 	Head    []textSpan
 	Lines   []hitExcerpt
 	Status  string

@@ -19,7 +19,7 @@ type questionHitView struct {
 	channelStyle
 	Topic, Channel, By, Where string
 
-	When session.FormatTime
+	When session.DisplayTime
 	Text []textSpan
 	Link string // "" if the user may not change it
 }

@@ -32,7 +32,7 @@ type ticketData struct {
 	StatusLabel string
 	Awaited     string // see wording.AwaitedTeams
 	Channel     channel
-	Due         session.FormatTime // see triage.ReplyDue
+	Due         session.DisplayTime // see triage.ReplyDue
 	Overdue     bool
 	History     []pastView
 
@@ -124,10 +124,10 @@ type entryView struct {
 	*desk.TicketEntry
 	Who     string
 	Sender  string // email address, if Who is a display name
-	Time    session.FormatTime
-	Dated   session.FormatTime // the date of an incoming email
-	Held    string             // why the email was held
-	LeftOut bool               // staff dismissed the held email
+	Time    session.DisplayTime
+	Dated   session.DisplayTime // the date of an incoming email
+	Held    string              // why the email was held
+	LeftOut bool                // staff dismissed the held email
 
 	ChatOmitted int    // number of messages before those in Chat
 	Mail        string // delivery status text
@@ -203,7 +203,7 @@ func (x entryView) Stretches() (all []textBlock) {
 type transcriptMessage struct {
 	*desk.ChatMessage
 	Who  string
-	Time session.FormatTime
+	Time session.DisplayTime
 	Look string // CSS class: patron, staff, staff-note or told
 	File *attachmentView
 
@@ -580,9 +580,9 @@ func (p *Pages) finish(w http.ResponseWriter, r *http.Request, n uint64, text st
 
 	switch {
 	case err == nil:
-		return p.Done(w, r, returnURL(r, n), text)
+		return p.RedirectWithSuccess(w, r, returnURL(r, n), text)
 	case e == nil || (e.Code == desk.NotFound && e.Field == desk.FieldTicket):
 		return err
 	}
-	return p.NotDone(w, r, returnURL(r, n), "Nothing was changed: "+wording.Refusal(e, nil)+".")
+	return p.RedirectWithError(w, r, returnURL(r, n), "Nothing was changed: "+wording.Refusal(e, nil)+".")
 }

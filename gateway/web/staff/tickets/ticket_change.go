@@ -21,7 +21,7 @@ import (
 // the reply came from.
 func (p *Pages) Reply(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
 	if !isFormAuthor(r, who) {
-		return p.NotDone(w, r, returnURL(r, n), wrongAuthorMessage)
+		return p.RedirectWithError(w, r, returnURL(r, n), wrongAuthorMessage)
 	}
 
 	typed := replyForm{
@@ -113,7 +113,7 @@ func (p *Pages) Reply(w http.ResponseWriter, r *http.Request, who *session.Ident
 	if err != nil {
 		return p.finish(w, r, n, "", err)
 	}
-	return p.Done(w, r, afterSend(returnURL(r, n)), p.replyConfirmation(r, who, n))
+	return p.RedirectWithSuccess(w, r, afterSend(returnURL(r, n)), p.replyConfirmation(r, who, n))
 }
 
 // formRecipients returns the reply form's checked recipients and Cc addresses. explicit is false if
@@ -129,7 +129,7 @@ func formRecipients(r *http.Request) (to []string, explicit bool) {
 // AddNote handles POST /tickets/{ticket}/note.
 func (p *Pages) AddNote(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
 	if !isFormAuthor(r, who) {
-		return p.NotDone(w, r, returnURL(r, n), wrongAuthorMessage)
+		return p.RedirectWithError(w, r, returnURL(r, n), wrongAuthorMessage)
 	}
 
 	note := ticketops.Note{Ticket: n, Text: form.Text(r.PostFormValue("text")), Draft: draftVersion(r)}
@@ -219,7 +219,7 @@ func (p *Pages) SetTags(w http.ResponseWriter, r *http.Request, who *session.Ide
 	}
 
 	if len(add) == 0 && len(remove) == 0 {
-		return p.NotDone(w, r, returnURL(r, n), noTagEntered)
+		return p.RedirectWithError(w, r, returnURL(r, n), noTagEntered)
 	}
 	return p.edit(w, r, who, n, ticketops.Tag(add, remove), "Tags updated.")
 }
@@ -247,12 +247,12 @@ func (p *Pages) SetRequester(w http.ResponseWriter, r *http.Request, who *sessio
 	return p.finish(w, r, n, withCancelledMail("Patron details updated.", result), err)
 }
 
-// DropDraft handles POST /tickets/{ticket}/draft, which discards the user's draft.
-func (p *Pages) DropDraft(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
+// DiscardDraft handles POST /tickets/{ticket}/draft, which discards the user's draft.
+func (p *Pages) DiscardDraft(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
 	const message = "Draft discarded."
 	result, err := p.ops(r, who).DiscardDraft(r.Context(), n)
 	if err == nil && result.Ticket == 0 { // the ticket is another department's
-		return p.Done(w, r, "/tickets", message)
+		return p.RedirectWithSuccess(w, r, "/tickets", message)
 	}
 	return p.finish(w, r, n, message, err)
 }

@@ -68,7 +68,7 @@ func (p *Pages) AttachFile(w http.ResponseWriter, r *http.Request, who *session.
 	if err := p.ops(r, who).AddToDraft(r.Context(), "", n, "", files...); err != nil {
 		return p.finish(w, r, n, "", err)
 	}
-	return p.Done(w, r, returnURL(r, n)+"#head-reply", "Attached: "+f.Name+". It will be sent with your reply.")
+	return p.RedirectWithSuccess(w, r, returnURL(r, n)+"#head-reply", "Attached: "+f.Name+". It will be sent with your reply.")
 }
 
 // DraftFile handles GET /drafts/files/{id}. It serves an unsent attachment to its owner.
@@ -94,7 +94,7 @@ func (p *Pages) receiveUpload(r *http.Request, who *session.Identity) (*desk.Fil
 }
 
 func (p *Pages) keepUpload(r *http.Request, who *session.Identity, up files.Upload) (*desk.File, error) {
-	keep := up.Keep(who.Session)
+	keep := up.AttachmentCommand(who.Session)
 	keep.ForDraft = true
 	if _, err := p.Do(r.Context(), who.Actor, desk.IdempotencyKey{}, keep); err != nil {
 		return nil, files.UploadProblem(err)

@@ -23,8 +23,8 @@ type snoozeOption struct {
 
 // offListView holds a ticket's snooze and spam status, and the snooze options.
 type offListView struct {
-	Until    session.FormatTime // end of the snooze
-	By       string             // public name of the user who snoozed it
+	Until    session.DisplayTime // end of the snooze
+	By       string              // public name of the user who snoozed it
 	Days     []snoozeOption
 	Tomorrow string // YYYY-MM-DD
 	Spammer  string // sender whose new email is filed in this spam ticket, if any
@@ -91,7 +91,7 @@ func (p *Pages) Snooze(w http.ResponseWriter, r *http.Request, who *session.Iden
 
 	day, ok := formDate(r)
 	if !ok {
-		return p.NotDone(w, r, returnURL(r, n), "Nothing was changed: choose a day.")
+		return p.RedirectWithError(w, r, returnURL(r, n), "Nothing was changed: choose a day.")
 	}
 
 	end, err := desk.Read(r.Context(), p.Store, who.Actor, func(rd desk.Reader) (time.Time, error) {
@@ -117,7 +117,7 @@ func (p *Pages) SnoozeMany(w http.ResponseWriter, r *http.Request, who *session.
 
 	day, ok := formDate(r)
 	if !ok {
-		return p.NotDone(w, r, listURL(r), "Nothing was changed: choose a snooze date.")
+		return p.RedirectWithError(w, r, listURL(r), "Nothing was changed: choose a snooze date.")
 	}
 	return p.editMany(w, r, who, ticketops.Snooze(day, seenSeq(r)), "a new message has arrived")
 }

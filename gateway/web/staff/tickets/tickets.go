@@ -25,7 +25,7 @@ import (
 type Deps struct {
 	Originals Originals      // nil: original emails are unavailable
 	Replier   Replier        // demo only
-	Searcher  Finder         // nil: search is unavailable
+	Searcher  Searcher       // nil: search is unavailable
 	Files     *files.Service // stores and serves files
 
 	MailStalled func() bool // reports that no mail account can send
@@ -63,12 +63,12 @@ const maxAwaitedLength = 30
 // ticketRow is a ticket as the list shows it.
 type ticketRow struct {
 	*desk.Ticket
-	Where    string             // the department's name
-	To       string             // the assignee's public name
-	Keeper   string             // see absentOwnerName
-	Link     string             // ticket URL that remembers this list
-	When     session.FormatTime // end of the snooze, or else Ticket.Since
-	Wait     string             // time elapsed since When, in lists of waiting tickets
+	Where    string              // the department's name
+	To       string              // the assignee's public name
+	Keeper   string              // see absentOwnerName
+	Link     string              // ticket URL that remembers this list
+	When     session.DisplayTime // end of the snooze, or else Ticket.Since
+	Wait     string              // time elapsed since When, in lists of waiting tickets
 	Status   string
 	Channel  channel
 	Preview  string

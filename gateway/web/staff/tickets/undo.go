@@ -56,7 +56,7 @@ func (p *Pages) Restore(w http.ResponseWriter, r *http.Request, who *session.Ide
 	case !fromTicketPage:
 		return p.finishBulk(w, r, listURL(r), result.Done, len(result.Refused), "ticket", "restored", "changed again in the meantime")
 	case result.Done == 0:
-		return p.NotDone(w, r, returnURL(r, numbers[0]), "That can’t be undone any more: the ticket has changed.")
+		return p.RedirectWithError(w, r, returnURL(r, numbers[0]), "That can’t be undone any more: the ticket has changed.")
 	}
-	return p.Done(w, r, returnURL(r, numbers[0]), "Change undone.")
+	return p.RedirectWithSuccess(w, r, returnURL(r, numbers[0]), "Change undone.")
 }

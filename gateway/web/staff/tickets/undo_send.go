@@ -75,7 +75,7 @@ func (p *Pages) undoSend(w http.ResponseWriter, r *http.Request, who *session.Id
 	if err != nil {
 		return err
 	}
-	return p.Done(w, r, page, text)
+	return p.RedirectWithSuccess(w, r, page, text)
 }
 
 // undoneView shows a withdrawn message as one line of history.

@@ -181,7 +181,7 @@ func (p *FakePush) Unsubscribe(_ context.Context, endpoint string) error {
 	return nil
 }
 
-// FakeSearcher is a tickets.Finder with preset results.
+// FakeSearcher is a tickets.Searcher with preset results.
 type FakeSearcher struct {
 	Asked []string
 	Opts  []desk.SearchOptions

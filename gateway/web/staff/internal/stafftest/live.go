@@ -57,7 +57,7 @@ func NewLiveOn(t testing.TB, srv *httptest.Server, dial func(context.Context) (n
 		d.Board.RefreshEvery = 5 * time.Millisecond
 		c.URL = "http://staff.localhost"
 		d.Board.Files = files.New(files.Config{Node: "n0", URL: "http://files.localhost:" + port}, d.Frame, d.Store, v.Blobs)
-		if err := d.Frame.SetNodes([]string{"http://desk.example:" + port}, web.Shared{}); err != nil {
+		if err := d.Frame.SetNodes([]string{"http://desk.example:" + port}, web.SharedURLs{}); err != nil {
 			t.Fatal(err)
 		}
 	}}, edit...)...)
