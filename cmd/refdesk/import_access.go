@@ -55,7 +55,7 @@ func (c importCommand) checkAccess(in *invocation, f fileFlags, preview previewF
 func accessQuestions(r sheet.Report, overrides sheet.Overrides, preview previewFunc) string {
 	var out strings.Builder
 	for _, heading := range r.UnmappedColumns(overrides) {
-		if r.MayHold(heading) != sheet.GroupField {
+		if r.LikelyField(heading) != sheet.GroupField {
 			continue
 		}
 

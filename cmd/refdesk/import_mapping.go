@@ -159,7 +159,7 @@ func (m *importMapping) checkComplete(r sheet.Report) error {
 	var advice string
 	for _, heading := range r.UnmappedColumns(m.given()) {
 		flags = append(flags, fmt.Sprintf("--map %q", heading+"="))
-		if r.MayHold(heading) == "message" {
+		if r.LikelyField(heading) == "message" {
 			advice = fmt.Sprintf(" (if %q holds the patrons' messages, add --map %q)", heading, heading+"=message")
 		}
 	}
@@ -269,7 +269,7 @@ func (f fileFlags) withMappingHint(err error, r sheet.Report) error {
 	case errors.Is(err, sheet.ErrOpenQuestions):
 		return doubtsError(r.OpenDoubts())
 	case r.MustChoose != "":
-		return fmt.Errorf("%w: add --map %q or --map %q", err, r.MustChoose+"="+r.MayHold(r.MustChoose), r.MustChoose+"=")
+		return fmt.Errorf("%w: add --map %q or --map %q", err, r.MustChoose+"="+r.LikelyField(r.MustChoose), r.MustChoose+"=")
 	case r.MissingField != "":
 		return fmt.Errorf("%w; if the file has no such column, add one headed %q; to map a column, add --map \"HEADING=FIELD\" (fields: %s)",
 			err, r.MissingField, fieldList(f.names))

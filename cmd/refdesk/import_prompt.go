@@ -90,7 +90,7 @@ func (a *prompter) askColumns(ctx context.Context, f fileFlags, r sheet.Report, 
 	}
 	fmt.Fprintln(a.out, "These columns are not recognised:")
 	for _, heading := range headings {
-		fmt.Fprintf(a.out, "  %q%s\n", heading, columnHint(r.MayHold(heading)))
+		fmt.Fprintf(a.out, "  %q%s\n", heading, columnHint(r.LikelyField(heading)))
 	}
 	fmt.Fprintln(a.out, "The fields are:", fieldList(f.names))
 

@@ -193,7 +193,7 @@ func staffInvite(ctx context.Context, in *invocation) error {
 	}
 
 	if *asJSON {
-		if r.OnItsWay() {
+		if r.IsQueued() {
 			r.Link = "" // as in the text output, an emailed link stays out of logs
 		}
 		return in.printJSON(object{"account": a.Account, "link": r.Link, "sent_to": r.Sent, "problem": r.Problem})

@@ -102,7 +102,7 @@ func (s *Service) WebLogin(ctx context.Context, store WebStore, t WebAttempt) (a
 		return account, method, nil
 	case err != nil && hash == "": // no password was rejected, so don't count a failure
 		if browser == "" && errors.Is(err, ErrDirectoryUnavailable) {
-			s.networkLimit.GiveBack(network.String(), max(1, t.Share))
+			s.networkLimit.Refund(network.String(), max(1, t.Share))
 		}
 		return "", "", err
 	}

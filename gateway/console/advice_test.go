@@ -18,7 +18,7 @@ func runScript(t *testing.T, script string) *scriptRunner {
 func assertLastAnswersOmit(t *testing.T, setup string, scripts map[string]string) {
 	t.Helper()
 	for script, unwanted := range scripts {
-		if got := runScript(t, setup+script).last.Written(); strings.Contains(got, unwanted) {
+		if got := runScript(t, setup+script).last.ForXMPP(); strings.Contains(got, unwanted) {
 			t.Errorf("%s: got %q, want no %q", script, got, unwanted)
 		}
 	}
@@ -133,7 +133,7 @@ func TestArgumentsMayEndWithFullStop(t *testing.T) {
 		"sally@t2: !note x; sally@t2: !redact last",
 		"sally@t2: Hi; sally@t2: !email new@example.org; sally@t2: !send; sally@t2: !send new@example.org",
 	} {
-		if got, want := runScript(t, script+".").last.Written(), runScript(t, script).last.Written(); got != want {
+		if got, want := runScript(t, script+".").last.ForXMPP(), runScript(t, script).last.ForXMPP(); got != want {
 			t.Errorf("%s.: got %q, want %q", script, got, want)
 		}
 	}

@@ -23,10 +23,10 @@ type AnswerSuggester interface {
 	ProposeFAQs(ctx context.Context, actor desk.Actor, number uint64) ([]desk.SuggestedAnswer, error)
 }
 
-// Answers returns suggested answers, ready to send: FAQs as plain text, saved replies with their
+// SuggestedAnswers returns suggested answers, ready to send: FAQs as plain text, saved replies with their
 // placeholders filled in from the chat or ticket. If withReplies is set and question is empty, the
 // other saved replies are appended.
-func (c *Console) Answers(
+func (c *Console) SuggestedAnswers(
 	ctx context.Context, actor desk.Actor, number uint64, question string, withReplies bool,
 ) ([]desk.SuggestedAnswer, error) {
 	cc := c.newContext(ctx, Input{Actor: actor})

@@ -68,9 +68,9 @@ func (cc *commandContext) idleSteps() []NextStep {
 	return []NextStep{cc.exampleStep("Take a break", "off", "15m")}
 }
 
-// Advise answers a message to the bot that the front end cannot pass on, such as a reaction. It adds
+// AnswerUnsupported answers a message to the bot that the front end cannot pass on, such as a reaction. It adds
 // the sender's ringing and open chats to text and steps, and changes nothing.
-func (c *Console) Advise(ctx context.Context, actor desk.Actor, text string, steps ...NextStep) (Response, error) {
+func (c *Console) AnswerUnsupported(ctx context.Context, actor desk.Actor, text string, steps ...NextStep) (Response, error) {
 	cc := c.newContext(ctx, Input{Actor: actor})
 	return cc.finish(cc.withCurrentWork(cc.answerf("%s", text).withSteps(steps...)))
 }

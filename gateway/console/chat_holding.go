@@ -58,10 +58,10 @@ func (cc *commandContext) isHolding(number uint64, text string) bool {
 		if strings.Contains(reply, "{") {
 			reply = cc.fillPlaceholders(reply, invocation{chat: number})
 		}
-		if triage.EndsWith(text, reply) {
+		if triage.EndsWithSavedReply(text, reply) {
 			return true
 		}
 	}
 
-	return triage.IsHolding(text, patron)
+	return triage.IsHoldingReply(text, patron)
 }

@@ -186,7 +186,7 @@ func refusalText(r desk.Reader, err *desk.Error, in Input, now desk.Time) string
 		d.text = p.text
 	}
 	text, next := d.explain(r, err, now)
-	return Response{Text: text, Unsent: d.text, Next: next}.Written()
+	return Response{Text: text, Unsent: d.text, Next: next}.ForXMPP()
 }
 
 func TestRefusalQuotesUnsentText(t *testing.T) {

@@ -110,7 +110,7 @@ func TestRemarkToColleagueIsHeld(t *testing.T) {
 
 	sr.assertRemark("Ben, lunch?", true) // the name has been sent, but not as a form of address
 	for _, want := range []string{"!note", "!send"} {
-		if got := sr.last.Written(); !strings.Contains(got, want) {
+		if got := sr.last.ForXMPP(); !strings.Contains(got, want) {
 			t.Errorf("got %q, want it to offer %s", got, want)
 		}
 	}
@@ -166,8 +166,8 @@ func TestRemarkExceptions(t *testing.T) {
 
 	t.Run("email draft", func(t *testing.T) {
 		sr := newRemarkDesk(t, "sally@1: !ticket mia@example.org", "sally@t2: "+remark, "sally@t2: !reply")
-		if !strings.Contains(sr.last.Written(), remark) {
-			t.Errorf("got %q, want the line in the draft", sr.last.Written())
+		if !strings.Contains(sr.last.ForXMPP(), remark) {
+			t.Errorf("got %q, want the line in the draft", sr.last.ForXMPP())
 		}
 	})
 }

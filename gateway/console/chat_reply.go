@@ -36,8 +36,8 @@ var (
 	quotedNoteCommandRE = regexp.MustCompile(`(?im)^> (!n(ote)?\s|>>)`)
 )
 
-// ShowsNote reports whether an answer from the console contains an internal note or a staff-only FAQ.
-func ShowsNote(text string) bool {
+// ContainsStaffOnlyText reports whether an answer from the console contains an internal note or a staff-only FAQ.
+func ContainsStaffOnlyText(text string) bool {
 	return strings.Contains(text, noteMarker) || transcriptNoteRE.MatchString(text) || quotesStaffFAQ(text)
 }
 

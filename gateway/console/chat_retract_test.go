@@ -39,7 +39,7 @@ func TestEditsOfNotesAndFiles(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			sr := newRemarkDesk(t, append([]string{"sally uploads 4471.pdf"}, tc.script...)...)
 			for _, want := range tc.answer {
-				if got := sr.last.Written(); !strings.Contains(got, want) {
+				if got := sr.last.ForXMPP(); !strings.Contains(got, want) {
 					t.Errorf("got %q, want it to contain %q", got, want)
 				}
 			}

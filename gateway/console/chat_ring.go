@@ -39,8 +39,8 @@ func ReadRing(r desk.Reader, me string, chat *desk.Chat, now desk.Time) (Ring, e
 	return ring, desk.IgnoreHidden(err)
 }
 
-// Written renders the ring for XMPP clients: the patron and the question, and then how to claim the chat.
-func (x Ring) Written() string {
+// ForXMPP renders the ring for XMPP clients: the patron and the question, and then how to claim the chat.
+func (x Ring) ForXMPP() string {
 	if details := x.details(); details != "" {
 		if x.Department == "" {
 			details = wording.Capitalize(details)
@@ -50,8 +50,8 @@ func (x Ring) Written() string {
 	return fmt.Sprintf("%s\nReply %d to claim", x.question(), x.Chat.Number)
 }
 
-// OnPage renders the ring for the web UI, which has a button for claiming.
-func (x Ring) OnPage() string {
+// ForWeb renders the ring for the web UI, which has a button for claiming.
+func (x Ring) ForWeb() string {
 	if details := x.details(); details != "" {
 		return x.question() + " (" + details + ")"
 	}

@@ -52,10 +52,10 @@ func TestRing(t *testing.T) {
 				tc.ring.First = &desk.ChatMessage{Text: tc.question}
 			}
 
-			if got := tc.ring.Written(); got != tc.want {
+			if got := tc.ring.ForXMPP(); got != tc.want {
 				t.Errorf("got %q, want %q", got, tc.want)
 			}
-			if got := tc.ring.OnPage(); strings.Contains(got, "42") {
+			if got := tc.ring.ForWeb(); strings.Contains(got, "42") {
 				t.Errorf("on the page: got %q, want no number to reply with", got)
 			}
 		})
@@ -75,7 +75,7 @@ func TestRingNamesPreviousOwnerAndDepartment(t *testing.T) {
 			}
 
 			ring, err := ReadRing(r, account, chat, sr.s.Now())
-			if _, got, _ := strings.Cut(ring.Written(), "\n"); got != want {
+			if _, got, _ := strings.Cut(ring.ForXMPP(), "\n"); got != want {
 				t.Errorf("%s: got %q, want %q", account, got, want)
 			}
 			return err

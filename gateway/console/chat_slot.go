@@ -86,9 +86,9 @@ func (cc *commandContext) resolveSlot() (why string) {
 	return fmt.Sprintf("this slot has %s chat now, number %d", whose, u.Chat)
 }
 
-// UnseenChat returns a warning if the input's chat slot holds a chat that the sender's client
+// UnseenChatWarning returns a warning if the input's chat slot holds a chat that the sender's client
 // hasn't seen yet, and "" otherwise.
-func (c *Console) UnseenChat(ctx context.Context, in Input) string {
+func (c *Console) UnseenChatWarning(ctx context.Context, in Input) string {
 	cc := c.newContext(ctx, in)
 	if why := cc.resolveSlot(); cc.in.Conversation.Chat != 0 && cc.err == nil {
 		return why

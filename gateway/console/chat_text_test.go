@@ -30,9 +30,9 @@ func TestUntrustedTextStaysOnOneLine(t *testing.T) {
 		d := &desk.Department{ID: "reference", Name: hostileText().Draw(t, "department")}
 		first := &desk.ChatMessage{Text: hostileText().Draw(t, "question")}
 		ring := Ring{Chat: chat, First: first, Department: d.Name, WasWith: hostileText().Draw(t, "colleague"), Now: 5000}
-		question, claim, _ := strings.Cut(ring.Written(), "\n")
+		question, claim, _ := strings.Cut(ring.ForXMPP(), "\n")
 		if strings.Count(question, `"`) > 2 || !strings.HasSuffix(claim, ": reply 42 to claim") {
-			t.Fatalf("got %q, want one quotation, and then how to claim", ring.Written())
+			t.Fatalf("got %q, want one quotation, and then how to claim", ring.ForXMPP())
 		}
 
 		names := []string{RosterName(chat, d, "", strings.ToUpper), RingClaimedText(42, hostileText().Draw(t, "by"))}
@@ -42,7 +42,7 @@ func TestUntrustedTextStaysOnOneLine(t *testing.T) {
 			}
 		}
 
-		for _, line := range append(names, question, claim, ring.OnPage()) {
+		for _, line := range append(names, question, claim, ring.ForWeb()) {
 			if len(line) > 2000 {
 				t.Fatalf("got %q, want at most 2000 bytes", line)
 			}

@@ -25,7 +25,7 @@ type Options struct {
 	StaffURL      func() string              // base URL of the staff pages
 
 	FAQs      FAQs            // nil disables FAQ search
-	Find      Finder          // nil disables search
+	Find      Searcher        // nil disables search
 	Answers   AnswerSuggester // nil disables suggested answers
 	Files     Files           // nil disables file uploads
 	Directory Directory       // nil disables patron lookup
@@ -57,7 +57,7 @@ type Console struct {
 	otherActions  *lru.Cache[draftKey, string] // see rememberTicketAction
 	audit         *readaudit.Log
 	tickets       *ticketops.Service
-	onPages       bool // see ForPages
+	onPages       bool // see ForWeb
 }
 
 // New creates a console on a store. now is the clock for ages and times in texts.
@@ -90,9 +90,9 @@ func New(store desk.Store, now func() desk.Time, opts Options) *Console {
 	}
 }
 
-// ForPages returns a console for the web UI. It shares c's state, but its answers omit JIDs, and it
+// ForWeb returns a console for the web UI. It shares c's state, but its answers omit JIDs, and it
 // sends more of the sentences that begin with a command's name.
-func (c *Console) ForPages() *Console {
+func (c *Console) ForWeb() *Console {
 	pages := *c
 	pages.onPages = true
 	pages.opts.Address = nil

@@ -72,8 +72,8 @@ func TestRotaText(t *testing.T) {
 	ask := func(who, what, want string) {
 		t.Helper()
 		a, err := w.c.Handle(t.Context(), Input{Actor: staff(who), Body: what})
-		if err != nil || !strings.Contains(a.Written(), want) {
-			t.Errorf("%s: %s\n%s\n%v, want %q", who, what, a.Written(), err, want)
+		if err != nil || !strings.Contains(a.ForXMPP(), want) {
+			t.Errorf("%s: %s\n%s\n%v, want %q", who, what, a.ForXMPP(), err, want)
 		}
 	}
 
@@ -101,8 +101,8 @@ func TestShiftsAreSwapped(t *testing.T) {
 	ask := func(who, what, want string) {
 		t.Helper()
 		a, err := w.c.Handle(t.Context(), Input{Actor: staff(who), Body: what})
-		if err != nil || !strings.Contains(a.Written(), want) {
-			t.Errorf("%s: %s\n%s\n%v, want %q", who, what, a.Written(), err, want)
+		if err != nil || !strings.Contains(a.ForXMPP(), want) {
+			t.Errorf("%s: %s\n%s\n%v, want %q", who, what, a.ForXMPP(), err, want)
 		}
 	}
 	told := func(who string, kind desk.EventKind, want string) {
@@ -146,7 +146,7 @@ func TestShiftsAreSwapped(t *testing.T) {
 		t.Fatal(err)
 	}
 	n := 0
-	for i, line := range strings.Split(a.Written(), "\n") {
+	for i, line := range strings.Split(a.ForXMPP(), "\n") {
 		if strings.Contains(line, "Ben: Mon 14 Sep") {
 			n = i
 		}

@@ -297,9 +297,9 @@ func (v eventView) incomingText() bool {
 	return (added || v.e.Kind == desk.TicketOpened) && !v.byStaff() && v.ticket != nil && v.ticket.BySMS()
 }
 
-// RingsFor reports whether a ticket's event should alert the account me with a sound. Patrons who
+// ShouldRing reports whether a ticket's event should alert the account me with a sound. Patrons who
 // text expect a quick answer.
-func RingsFor(r desk.Reader, me string, e desk.Event) bool {
+func ShouldRing(r desk.Reader, me string, e desk.Event) bool {
 	v := eventView{r: r, me: me, e: e}
 	v.ticket, _ = r.Ticket(e.Ticket)
 	return v.incomingText() && v.onDuty()

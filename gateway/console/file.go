@@ -184,8 +184,8 @@ func showUploadPage(cc *commandContext, inv invocation) Response {
 	return cc.explainRefusal(refused, inv.attempt(""))
 }
 
-// FileRefused explains why the desk refused a file in a chat, and suggests next steps.
-func FileRefused(r desk.Reader, err *desk.Error, me string, chat uint64, name string, now desk.Time) string {
+// FileRefusedText explains why the desk refused a file in a chat, and suggests next steps.
+func FileRefusedText(r desk.Reader, err *desk.Error, me string, chat uint64, name string, now desk.Time) string {
 	att := attempt{
 		me:      me,
 		place:   Conversation{Chat: chat},
@@ -195,5 +195,5 @@ func FileRefused(r desk.Reader, err *desk.Error, me string, chat uint64, name st
 	}
 
 	text, next := att.explain(r, err, now)
-	return Response{Text: text + " Your file: " + quoted(name, 120), Next: next}.Written()
+	return Response{Text: text + " Your file: " + quoted(name, 120), Next: next}.ForXMPP()
 }

@@ -133,7 +133,7 @@ func TestBareSendDoesNotDeliverAbandonedRemark(t *testing.T) {
 func TestQuotedStaffFAQIsHeld(t *testing.T) {
 	_, c := newClaimedDesk(t)
 	for i, body := range []string{"> [Desk] [Staff only] Door code?\n> 4711\nTry this", "> [Staff\n> only] 4711\nHere"} {
-		if a := handle(t, c, chatInput("sally", body, i)); !a.Held || !ShowsNote(body) {
+		if a := handle(t, c, chatInput("sally", body, i)); !a.Held || !ContainsStaffOnlyText(body) {
 			t.Errorf("%q: got %+v, want it held", body, a)
 		}
 	}
@@ -206,7 +206,7 @@ func TestPagesSendSentencesThatBeginLikeCommands(t *testing.T) {
 		"Note that the desk closes at five", "Note that 5:30 is too late, Mia.", "Yes.\nAsk them for a guest pass.", "Ask away!",
 		"Wrong floor, sorry", "Email help@example.org for a form", "Find printers on each floor", "Note that it is here: https://example.org",
 	} {
-		if onPage, inXMPP := isHeld(c.ForPages(), body), isHeld(c, body); onPage || !inXMPP {
+		if onPage, inXMPP := isHeld(c.ForWeb(), body), isHeld(c, body); onPage || !inXMPP {
 			t.Errorf("%q: held on a page = %t and in XMPP = %t, want false and true", body, onPage, inXMPP)
 		}
 	}
@@ -219,7 +219,7 @@ func TestPagesSendSentencesThatBeginLikeCommands(t *testing.T) {
 		"Note that we close.\nnote owes money", "Note that we close !note rude", "Note that we close, Noor",
 		"Note - owes us money", "Note – owes us money",
 	} {
-		if !isHeld(c.ForPages(), body) {
+		if !isHeld(c.ForWeb(), body) {
 			t.Errorf("%q was sent from a page, want it held", body)
 		}
 	}

@@ -33,7 +33,7 @@ func TestHelpIsShort(t *testing.T) {
 
 		"sally: !away": 6, "sally: !transcript": 6, "sally@1: !transcript": 6, "sally@t2: Hi; sally@t2: !clear": 6,
 	} {
-		if text := DeskPrefix + runScript(t, script).last.Written(); phoneLines(text) > limit {
+		if text := DeskPrefix + runScript(t, script).last.ForXMPP(); phoneLines(text) > limit {
 			t.Errorf("%s: got %d lines, want at most %d:\n%s", script, phoneLines(text), limit, text)
 		}
 	}
@@ -42,7 +42,7 @@ func TestHelpIsShort(t *testing.T) {
 func TestHelpAllFitsOneMessage(t *testing.T) {
 	const limit = 4000 // Conversations shows 4,096 characters
 	for _, at := range []string{"lena", "sally@1", "sally@t2"} {
-		if n := utf8.RuneCountInString(runScript(t, at+": !help all").last.Written()); n > limit {
+		if n := utf8.RuneCountInString(runScript(t, at+": !help all").last.ForXMPP()); n > limit {
 			t.Errorf("%s: got %d characters, want at most %d", at, n, limit)
 		}
 	}

@@ -63,7 +63,7 @@ func (cc *commandContext) agePrefix(m *desk.ChatMessage) string {
 }
 
 // dropRepeatedAges removes the agePrefix from the text of each message that has the age last shown, or
-// follows that message within a minute. Notes keep theirs, by which ShowsNote recognises them.
+// follows that message within a minute. Notes keep theirs, by which ContainsStaffOnlyText recognises them.
 func (cc *commandContext) dropRepeatedAges(texts []string, messages []*desk.ChatMessage) {
 	var shown *desk.ChatMessage
 	for i, m := range messages {

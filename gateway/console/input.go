@@ -64,7 +64,7 @@ func (in Input) ackedSeq(chat uint64) uint64 {
 }
 
 // Response is the console's response to the sender. XMPP front ends render it with Written, and the
-// web UI with OnPage and Buttons.
+// web UI with ForWeb and Buttons.
 type Response struct {
 	Posted  bool        // the body was sent to the patron
 	Note    bool        // the body became a note

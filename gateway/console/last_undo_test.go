@@ -74,6 +74,6 @@ func (sr *scriptRunner) assertUndoAsks(after string) {
 	sr.t.Helper()
 	sr.assertTalk("sally: !undo")
 	if a := sr.last; !IsRefusal(a.Text) || a.Reply.Seq != 0 {
-		sr.t.Errorf("after %s: got %q, want nothing undone", after, a.Written())
+		sr.t.Errorf("after %s: got %q, want nothing undone", after, a.ForXMPP())
 	}
 }

@@ -145,7 +145,9 @@ func (cc *commandContext) listPatrons(inv invocation, chat *desk.Chat, found []d
 
 	var ruledOut ticketops.RuledOutAddresses
 	if chat != nil {
-		ruledOut = get(cc, func(r desk.Reader) ticketops.RuledOutAddresses { return ticketops.ReadRuledOut(r, chat.Number) })
+		ruledOut = get(cc, func(r desk.Reader) ticketops.RuledOutAddresses {
+			return ticketops.ReadRuledOutAddresses(r, chat.Number)
+		})
 	}
 
 	for _, p := range found {
@@ -208,7 +210,7 @@ func (cc *commandContext) followUpPreview(inv invocation, chat *desk.Chat, e lis
 	own.Label = "Send them your own text instead"
 
 	a := cc.answerf("%s To %s:\n%s", previewNotice, e.label, strings.Join(splitLines(email.Text), "\n"))
-	return a.withSteps(write, own).Written()
+	return a.withSteps(write, own).ForXMPP()
 }
 
 // patronRecordLine formats a directory record on one line.

@@ -55,10 +55,10 @@ func TestNewcomersGetWorkingSteps(t *testing.T) {
 func (sr *scriptRunner) assertWorkingSteps(line, account string, at Conversation) {
 	a := sr.last
 	if isRefusal(a) && len(a.Choices) == 0 && (len(a.Next) == 0 || isAnywayStep(a.Next[0])) {
-		sr.t.Errorf("%s: got %q, want a safe step first", line, a.Written())
+		sr.t.Errorf("%s: got %q, want a safe step first", line, a.ForXMPP())
 	}
 	if i := slices.IndexFunc(a.Next, isAnywayStep); i >= 0 && i < len(a.Next)-1 {
-		sr.t.Errorf("%s: got %q, want “anyway” last", line, a.Written())
+		sr.t.Errorf("%s: got %q, want “anyway” last", line, a.ForXMPP())
 	}
 
 	for _, step := range a.Next {
@@ -76,7 +76,7 @@ func (sr *scriptRunner) assertWorkingSteps(line, account string, at Conversation
 		asksBack := len(got.Choices) > 0 || asksBeforeSending(got)
 		tookEffect := got.Command != "" && got.Reply.Seq != 0
 		if isRefusal(got) && !asksBack && !tookEffect {
-			sr.t.Errorf("%s: the offered %q got %q, want it accepted", line, step.Command, got.Written())
+			sr.t.Errorf("%s: the offered %q got %q, want it accepted", line, step.Command, got.ForXMPP())
 		}
 	}
 }

@@ -127,7 +127,7 @@ func TestTraineeAnswers(t *testing.T) {
 		{6, "One more thing", "Not sent"},
 	} {
 		_, c := s.clone(t)
-		got := handle(t, c, Input{Actor: staff("kim"), Conversation: Conversation{Chat: tc.chat}, Body: tc.body}).Written()
+		got := handle(t, c, Input{Actor: staff("kim"), Conversation: Conversation{Chat: tc.chat}, Body: tc.body}).ForXMPP()
 		if !strings.Contains(got, tc.want) || strings.Contains(got, "!join") || strings.Contains(got, "!mail") {
 			t.Errorf("%q in chat %d: got %q, want %q and no step for operators", tc.body, tc.chat, got, tc.want)
 		}
@@ -138,7 +138,7 @@ func TestTraineeRepeatsTicket(t *testing.T) {
 	s, c := newRoleDesk(t, desk.RoleTrainee)
 	assertAnswer := func(account string, at Conversation, body, want string) {
 		t.Helper()
-		if got := handle(t, c, Input{Actor: staff(account), Conversation: at, Body: body}).Written(); !strings.Contains(got, want) {
+		if got := handle(t, c, Input{Actor: staff(account), Conversation: at, Body: body}).ForXMPP(); !strings.Contains(got, want) {
 			t.Errorf("%s: got %q, want %q", body, got, want)
 		}
 	}
@@ -163,7 +163,7 @@ func TestTypoSuggestsPermittedCommands(t *testing.T) {
 	for role, want := range map[desk.Role]bool{desk.RoleTrainee: false, desk.RoleOperator: true} {
 		_, c := newRoleDesk(t, role)
 		a := handle(t, c, Input{Actor: staff("kim"), Body: "!tickts"})
-		if got := strings.Contains(a.Written(), "!tickets"); got != want {
+		if got := strings.Contains(a.ForXMPP(), "!tickets"); got != want {
 			t.Errorf("%s got %q, want a suggestion: %t", role, a.Text, want)
 		}
 	}

@@ -7,9 +7,9 @@ import (
 	"refdesk/gateway/ops/triage"
 )
 
-// EmailOffer tells the staff in a chat how to use the email addresses that its patron has typed. It
+// TypedEmailHint tells the staff in a chat how to use the email addresses that its patron has typed. It
 // returns "" if there are none.
-func EmailOffer(r desk.Reader, chat *desk.Chat) string {
+func TypedEmailHint(r desk.Reader, chat *desk.Chat) string {
 	typed := triage.TypedEmails(r, chat)
 	if len(typed) == 0 {
 		return ""
@@ -21,7 +21,7 @@ func EmailOffer(r desk.Reader, chat *desk.Chat) string {
 	}
 
 	steps := mapSlice(typed, func(address string) NextStep { return NextStep{Label: label, Command: "!email " + address} })
-	return Response{Text: "The patron typed an email address, which is not saved yet.", Next: steps}.Written()
+	return Response{Text: "The patron typed an email address, which is not saved yet.", Next: steps}.ForXMPP()
 }
 
 // typedEmails returns the addresses that a chat's patron has typed.

@@ -33,8 +33,8 @@ func TestSenderIsToldOfMaskedCard(t *testing.T) {
 		{"!send", true},
 	} {
 		response, err := c.Handle(t.Context(), Input{Actor: staff("ana"), Conversation: Conversation{Ticket: 1}, Body: step.body})
-		if err != nil || strings.Contains(response.Written(), cardNotice) != step.want {
-			t.Errorf("%q: got %q, %v, want a notice: %t", step.body, response.Written(), err, step.want)
+		if err != nil || strings.Contains(response.ForXMPP(), cardNotice) != step.want {
+			t.Errorf("%q: got %q, %v, want a notice: %t", step.body, response.ForXMPP(), err, step.want)
 		}
 	}
 }

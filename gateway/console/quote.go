@@ -33,5 +33,5 @@ func quoted(s string, n int) string {
 
 // quotedStart is like quoted, but cuts s between words.
 func quotedStart(s string, n int) string {
-	return quoted(wording.CutAtBlank(wording.OneLine(s), n), n+1)
+	return quoted(wording.TruncateAtWord(wording.OneLine(s), n), n+1)
 }

@@ -79,7 +79,7 @@ func (cc *commandContext) redactWord(inv invocation, typed string, remove func(w
 
 	a := remove(word)
 	if cc.proposed {
-		a.Text += inv.confirmed.Remains(p)
+		a.Text += inv.confirmed.DescribeRemaining(p)
 	}
 	return a
 }
@@ -94,11 +94,11 @@ func (cc *commandContext) askWhichMatches(inv invocation, p *desk.RedactionPrevi
 	}
 	offer := func(label string, inWords bool) {
 		choice := redaction.Choice{Matches: p.Total(), InWords: inWords}
-		add(label+wording.Matches(choice.Removes(p)), choice)
+		add(label+wording.Matches(choice.RemovedCount(p)), choice)
 
 		limited := choice
 		limited.ThisTicket = true
-		if n := limited.Removes(p); n < choice.Removes(p) {
+		if n := limited.RemovedCount(p); n < choice.RemovedCount(p) {
 			add(fmt.Sprintf("%s%s, only in ticket %d", label, wording.Matches(n), inv.ticket), limited)
 		}
 	}

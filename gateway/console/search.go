@@ -12,8 +12,8 @@ import (
 	"refdesk/gateway/wording/searchtext"
 )
 
-// Finder is the node's search.
-type Finder interface {
+// Searcher is the node's search.
+type Searcher interface {
 	desk.Searcher
 	// Progress returns a notice while searches may miss chats and tickets, and otherwise "".
 	Progress() string

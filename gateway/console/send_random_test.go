@@ -109,7 +109,7 @@ func (talk *randomTalk) say(body string) {
 	before, hadDraft := talk.markers()
 	mails := talk.s.countMails(3)
 	a := talk.typeAt(talk.c, talk.place, body)
-	talk.log = append(talk.log, "> "+body, a.Written())
+	talk.log = append(talk.log, "> "+body, a.ForXMPP())
 
 	after, _ := talk.markers()
 	released := strings.Join(slices.DeleteFunc(after, func(m string) bool { return slices.Contains(before, m) }), " ")
@@ -141,7 +141,7 @@ func (talk *randomTalk) say(body string) {
 	}
 
 	talk.offered = next
-	talk.trySuggestions(talk.place, a.Written())
+	talk.trySuggestions(talk.place, a.ForXMPP())
 }
 
 // wait lets time pass, and tries the suggestions in Sally's notifications.

@@ -119,9 +119,9 @@ func (a Response) withLink(label, url string) Response {
 	return a
 }
 
-// Written renders the answer for XMPP clients: the text, the unsent text, the choices, the steps and
+// ForXMPP renders the answer for XMPP clients: the text, the unsent text, the choices, the steps and
 // the links.
-func (a Response) Written() string {
+func (a Response) ForXMPP() string {
 	if a.Text == "" {
 		return ""
 	}
@@ -165,9 +165,9 @@ func (a Response) key(i int) string {
 	return "!" + strconv.Itoa(i+1)
 }
 
-// OnPage renders the answer for the web UI, which shows choices and steps as buttons. It includes
+// ForWeb renders the answer for the web UI, which shows choices and steps as buttons. It includes
 // the unsent text unless that is held, in which case the page already displays it.
-func (a Response) OnPage() string {
+func (a Response) ForWeb() string {
 	if a.Held {
 		return a.Text
 	}

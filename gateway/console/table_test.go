@@ -530,7 +530,7 @@ func TestForPagesOmitsJIDs(t *testing.T) {
 	for _, tc := range []struct {
 		c    *Console
 		want bool
-	}{{c.ForPages(), false}, {c, true}} {
+	}{{c.ForWeb(), false}, {c, true}} {
 		in := chatInput("sally", "ticket reference mia@example.org Old maps", len(s.done))
 		in.Conversation = Conversation{}
 		a, err := tc.c.Handle(t.Context(), in)

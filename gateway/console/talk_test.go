@@ -490,7 +490,7 @@ func (sr *scriptRunner) typeMessage(account string, at Conversation, options, bo
 
 // onPage renders an answer as the web UI would, with its buttons in square brackets.
 func onPage(a Response) Response {
-	text := a.OnPage()
+	text := a.ForWeb()
 	for _, s := range a.Buttons() {
 		text += fmt.Sprintf(" [%s: %s]", s.Label, s.Command)
 	}
@@ -521,9 +521,9 @@ func (sr *scriptRunner) printAnswer(account string, a Response, err error) {
 	case err != nil:
 		fmt.Fprintf(sr.out, "  nothing is decided: %v\n", err)
 	case a.Open != 0:
-		fmt.Fprintf(sr.out, "  %s reads: %s\n  (ticket %d opens)\n", account, a.Written(), a.Open)
+		fmt.Fprintf(sr.out, "  %s reads: %s\n  (ticket %d opens)\n", account, a.ForXMPP(), a.Open)
 	case a.Text != "":
-		fmt.Fprintf(sr.out, "  %s reads: %s\n", account, strings.ReplaceAll(a.Written(), "\n", "\n    | "))
+		fmt.Fprintf(sr.out, "  %s reads: %s\n", account, strings.ReplaceAll(a.ForXMPP(), "\n", "\n    | "))
 	case !a.Posted:
 		fmt.Fprintf(sr.out, "  %s reads nothing\n", account)
 	}
@@ -711,7 +711,7 @@ func (sr *scriptRunner) printEventFor(account string, e desk.Event, named bool) 
 			}
 
 			ring, err := ReadRing(r, account, chat, sr.s.Now())
-			fmt.Fprintf(sr.out, "  %s is rung: %s\n", account, strings.ReplaceAll(ring.Written(), "\n", "\n    | "))
+			fmt.Fprintf(sr.out, "  %s is rung: %s\n", account, strings.ReplaceAll(ring.ForXMPP(), "\n", "\n    | "))
 			return err
 		case e.Kind == desk.ChatMessagePosted && named && e.Staff != account:
 			m, err := r.ChatMessage(e.Chat, e.MessageNumber)

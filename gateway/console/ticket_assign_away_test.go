@@ -26,7 +26,7 @@ func TestAssignToOutOfOfficeColleague(t *testing.T) {
 		}
 
 		sr.assertTalk("sally: !assign 2 ben")
-		if got := sr.last.Written(); !strings.Contains(got, want) {
+		if got := sr.last.ForXMPP(); !strings.Contains(got, want) {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}

@@ -33,7 +33,7 @@ func TestAssignSeveralTickets(t *testing.T) {
 
 		"sally: !assign " + strings.Repeat("2 ", 51) + "ben": "at most 50",
 	} {
-		if got := runScript(t, setup+script).last.Written(); !strings.Contains(got, want) {
+		if got := runScript(t, setup+script).last.ForXMPP(); !strings.Contains(got, want) {
 			t.Errorf("%s: got %q, want %q", script, got, want)
 		}
 	}

@@ -49,7 +49,7 @@ func chooseRecipients(cc *commandContext, inv invocation) Response {
 
 	response := inv.newAnswer(desk.Result{})
 	if !d.Options.Chosen || !desk.SameAddresses(to, who.To) {
-		result, err := cc.ticketOps().AddressDraft(cc.ctx, d, to)
+		result, err := cc.ticketOps().SetDraftRecipients(cc.ctx, d, to)
 		var ok bool
 		if response, ok = cc.outcome(inv, result, err, notChanged); !ok {
 			return response

@@ -37,8 +37,8 @@ func TestBotMarksMessageAsChecked(t *testing.T) {
 			{command, "no recent message"},
 		} {
 			got, err := c.Handle(t.Context(), Input{Actor: staff("ana"), Conversation: conversation, Body: step.body})
-			if err != nil || !strings.Contains(got.Written(), step.want) {
-				t.Fatalf("%s: got %q, %v, want %q", step.body, got.Written(), err, step.want)
+			if err != nil || !strings.Contains(got.ForXMPP(), step.want) {
+				t.Fatalf("%s: got %q, %v, want %q", step.body, got.ForXMPP(), err, step.want)
 			}
 		}
 	}

@@ -77,9 +77,9 @@ func draftText(args string) parsedInput {
 	return parsedInput{kind: kindText, text: text}
 }
 
-// WritesDraft reports whether body, sent to the bot, is a command that adds text to a draft. Correct
+// IsDraftCommand reports whether body, sent to the bot, is a command that adds text to a draft. Correct
 // accepts these.
-func (c *Console) WritesDraft(body string) bool {
+func (c *Console) IsDraftCommand(body string) bool {
 	return writesDraft(c.grammar.parse(normalizeBody(body), true, false))
 }
 

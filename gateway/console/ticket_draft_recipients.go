@@ -63,7 +63,7 @@ func (cc *commandContext) checkChosenRecipients(inv invocation, ticket *desk.Tic
 func (cc *commandContext) askForRecipients(inv invocation, ticket *desk.Ticket, d *desk.Draft) Response {
 	why := "Your draft has no recipients."
 	if len(d.WrittenFor) > 0 {
-		why = wording.DraftWrittenFor(d)
+		why = wording.DraftRecipientsWarning(d)
 	}
 
 	switch inv.cmd.name {

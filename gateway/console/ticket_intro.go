@@ -25,7 +25,7 @@ type TicketView struct {
 	LeftOut string               // see leftOutNotice
 
 	Proposals []desk.AddressProposal
-	Stopped   func(mail uint64) bool // see wording.WasStopped; may be nil
+	Stopped   func(mail uint64) bool // see wording.WasMailCancelled; may be nil
 }
 
 // ReadTicketView returns a ticket's view for the account me, without Entries and Chat. It is valid as long
@@ -37,7 +37,7 @@ func (c *Console) ReadTicketView(r desk.Reader, me string, ticket *desk.Ticket) 
 		To:        r.DefaultReplyRecipients(ticket),
 		People:    r.Correspondents(ticket),
 		Proposals: r.AddressProposals(ticket),
-		Stopped:   func(mail uint64) bool { return wording.WasStopped(r, mail) },
+		Stopped:   func(mail uint64) bool { return wording.WasMailCancelled(r, mail) },
 	}
 
 	if d, err := r.Draft(ticket.Number); err == nil && d.HasReply() {

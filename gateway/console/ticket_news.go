@@ -54,7 +54,7 @@ func newsText(r desk.Reader, me string, ticket *desk.Ticket, seen uint64) string
 			covered[e.Ref] = len(found) > 0
 		}
 		if e.What != desk.ForwardReplied || !covered[e.Ref] {
-			entries = append(entries, cmp.Or(EntryText(r, me, e), wording.ForwardNews(e), "An email to the patron did not arrive."))
+			entries = append(entries, cmp.Or(EntryText(r, me, e), wording.ForwardUpdate(e), "An email to the patron did not arrive."))
 		}
 	}
 

@@ -155,7 +155,7 @@ func (cc *commandContext) countOmitted(ticket uint64, delta int) {
 
 	// A refusal means a retransmission, or that the sender cannot reply in the ticket.
 	proposed := cc.proposed
-	result, _ := cc.ticketOps().SetOmitted(cc.ctx, fmt.Sprint("omitted", delta), ticket, uint64(max(count, 0)))
+	result, _ := cc.ticketOps().SetDraftOmitted(cc.ctx, fmt.Sprint("omitted", delta), ticket, uint64(max(count, 0)))
 	cc.waitApplied(result)
 	cc.proposed = proposed
 }
@@ -171,7 +171,7 @@ func (cc *commandContext) askAboutOmitted(inv invocation, d *desk.Draft, warning
 
 	if d.Omitted > 0 {
 		// This uses up the stanza's idempotency key, so a retransmission cannot count as the answer.
-		result, err := cc.ticketOps().SetOmitted(cc.ctx, "", inv.ticket, 0)
+		result, err := cc.ticketOps().SetDraftOmitted(cc.ctx, "", inv.ticket, 0)
 		cc.waitApplied(cc.outcomeOrFail(inv, result, err, notSent).Reply)
 	}
 

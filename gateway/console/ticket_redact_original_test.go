@@ -40,8 +40,8 @@ func TestBotNamesSoleOriginalsBeforeRedacting(t *testing.T) {
 			{"!1", "Redacted from ticket 1."},
 		} {
 			got, err := c.Handle(t.Context(), Input{Actor: staff("ana"), Conversation: Conversation{Ticket: 1}, Body: step.body})
-			if err != nil || (strings.Contains(got.Written(), step.want) != warns && (warns || step.body != "!1")) {
-				t.Errorf("%s, %s: got %q, %v, want %q = %t", name, step.body, got.Written(), err, step.want, warns)
+			if err != nil || (strings.Contains(got.ForXMPP(), step.want) != warns && (warns || step.body != "!1")) {
+				t.Errorf("%s, %s: got %q, %v, want %q = %t", name, step.body, got.ForXMPP(), err, step.want, warns)
 			}
 		}
 	}

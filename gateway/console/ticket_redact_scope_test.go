@@ -33,8 +33,8 @@ func TestBotLimitsRedactionToOneTicket(t *testing.T) {
 		{"!2", "no number 2"},
 	} {
 		got, err := c.Handle(t.Context(), Input{Actor: staff("ana"), Conversation: Conversation{Ticket: 1}, Body: step.body})
-		if err != nil || !strings.Contains(got.Written(), step.want) {
-			t.Fatalf("%s: got %q, %v, want %q", step.body, got.Written(), err, step.want)
+		if err != nil || !strings.Contains(got.ForXMPP(), step.want) {
+			t.Fatalf("%s: got %q, %v, want %q", step.body, got.ForXMPP(), err, step.want)
 		}
 	}
 }

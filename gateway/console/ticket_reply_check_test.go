@@ -32,7 +32,7 @@ func TestDraftNamesWhatAReplyWouldMiss(t *testing.T) {
 	assertAnswer := func(body, want, unwanted string) {
 		t.Helper()
 		response, err := c.Handle(t.Context(), Input{Actor: staff("ana"), Conversation: Conversation{Ticket: 1}, Body: body})
-		if got := response.Written(); err != nil || !strings.Contains(got, want) || strings.Contains(got, unwanted) {
+		if got := response.ForXMPP(); err != nil || !strings.Contains(got, want) || strings.Contains(got, unwanted) {
 			t.Errorf("%s: got %q, %v, want %q without %q", body, got, err, want, unwanted)
 		}
 	}

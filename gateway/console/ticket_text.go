@@ -67,7 +67,7 @@ func addressWarnings(ticket *desk.Ticket) (text string, suggested []string) {
 		case o.Kind.Shared() && strings.EqualFold(o.Email, ticket.Email) && !desk.IsNoReplyAddress(o.Email):
 			text += " That is " + wording.AddressWarning(o.Email, o.Kind) + "."
 		case !o.Kind.Shared() && !ticket.HasParticipant(o.Email):
-			text += fmt.Sprintf(" There is also %s (%s).", addr, wording.AddressOffer(o.Kind))
+			text += fmt.Sprintf(" There is also %s (%s).", addr, wording.AddressSuggestion(o.Kind))
 			suggested = append(suggested, addr)
 		}
 	}
@@ -133,7 +133,7 @@ func EntryText(r desk.Reader, me string, e *desk.TicketEntry) string {
 	case desk.OutDeferred:
 		text += "\n(" + cmp.Or(wording.PartialDelivery(r, e), "queued, not sent yet") + ")"
 	case desk.OutFailed, desk.OutCaptured:
-		text += failureLine(wording.WasStopped(r, e.MailID))
+		text += failureLine(wording.WasMailCancelled(r, e.MailID))
 	}
 	return text
 }
@@ -206,7 +206,7 @@ func entryText(e *desk.TicketEntry, me string, name func(account string) string)
 	case e.What == desk.SMSOptedOut:
 		return "The patron has opted out of texts."
 	case e.What == desk.RequesterKept:
-		return wording.AddressKept(e.Ref)
+		return wording.RequesterKept(e.Ref)
 	case e.What == desk.ForwardCopy:
 		return forwardCopyText(e, text)
 	case e.Kind == desk.EntrySystem || e.Kind == desk.EntryMailOut || e.CopyOf.Ticket != 0:

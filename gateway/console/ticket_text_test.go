@@ -146,7 +146,7 @@ func TestTypoHintsInTicket(t *testing.T) {
 		"1":     "Not added to the draft: chat 1 is waiting.\nClaim it: !claim 1",
 		"/quit": "Not added to the draft: commands start with !, not /.",
 	} {
-		if got := handle(t, w.c, Input{Actor: staff("sally"), Conversation: Conversation{Ticket: ticket}, Body: body}).Written(); !strings.HasPrefix(got, want) {
+		if got := handle(t, w.c, Input{Actor: staff("sally"), Conversation: Conversation{Ticket: ticket}, Body: body}).ForXMPP(); !strings.HasPrefix(got, want) {
 			t.Errorf("%s: got %q, want prefix %q", body, got, want)
 		}
 	}

@@ -26,8 +26,8 @@ func TestTrimmedTextIsShownUnlessOnHold(t *testing.T) {
 
 		for body, conversation := range map[string]Conversation{"!trimmed": {Ticket: 1}, "!trimmed 1": {}} {
 			response, err := New(s, s.Now, Options{}).Handle(t.Context(), Input{Actor: staff("ana"), Conversation: conversation, Body: body})
-			if err != nil || strings.Contains(response.Written(), "By Friday") != want {
-				t.Errorf("%s, %s: got %q, %v, want the text: %t", auth, body, response.Written(), err, want)
+			if err != nil || strings.Contains(response.ForXMPP(), "By Friday") != want {
+				t.Errorf("%s, %s: got %q, %v, want the text: %t", auth, body, response.ForXMPP(), err, want)
 			}
 		}
 	}

@@ -27,7 +27,7 @@ func TestBareUndoInTicketChangesNothingAfterAnotherAction(t *testing.T) {
 		file + "sally@t2: !note Rude":                    "Remove a note: !redact",
 	} {
 		a := runScript(t, script+"; sally@t2: !undo").last
-		if got := a.Written(); !IsRefusal(got) || a.Reply.Seq != 0 || !strings.Contains(got, want) {
+		if got := a.ForXMPP(); !IsRefusal(got) || a.Reply.Seq != 0 || !strings.Contains(got, want) {
 			t.Errorf("after %s: got %q, want a refusal with %q", script, got, want)
 		}
 	}

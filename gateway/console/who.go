@@ -106,7 +106,7 @@ func describeTicket(cc *commandContext, inv invocation) Response {
 	if teams := get(cc, func(r desk.Reader) string { return wording.AwaitedTeams(r, ticket) }); teams != "" {
 		out = append(out, "Waiting for "+teams+".")
 	}
-	for _, other := range get(cc, func(r desk.Reader) []*desk.Ticket { return ticketops.Linked(r, ticket) }) {
+	for _, other := range get(cc, func(r desk.Reader) []*desk.Ticket { return ticketops.LinkedTickets(r, ticket) }) {
 		out = append(out, fmt.Sprintf("Linked to ticket %d.", other.Number))
 	}
 

@@ -41,8 +41,8 @@ func NewBuckets(interval time.Duration, burst int) *Buckets {
 	return &Buckets{interval: interval, burst: burst, limiters: make(map[string]*rate.Limiter)}
 }
 
-// Change sets the refill interval and capacity. If either differs, all buckets are reset to full.
-func (b *Buckets) Change(interval time.Duration, burst int) {
+// SetRate sets the refill interval and capacity. If either differs, all buckets are reset to full.
+func (b *Buckets) SetRate(interval time.Duration, burst int) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.interval != interval || b.burst != burst {
@@ -84,8 +84,8 @@ func (b *Buckets) TakeMany(key string, share, n int) (ok bool, wait time.Duratio
 	return true, 0
 }
 
-// GiveBack refunds a token taken with TakeShare.
-func (b *Buckets) GiveBack(key string, share int) { b.TakeMany(key, share, -1) }
+// Refund refunds a token taken with TakeShare.
+func (b *Buckets) Refund(key string, share int) { b.TakeMany(key, share, -1) }
 
 // sweep drops full buckets, at most once in the time that an empty bucket takes to fill. The caller
 // holds mu.
@@ -108,8 +108,8 @@ type Slots struct {
 // NewSlots returns Slots that allow up to limit slots per key.
 func NewSlots(limit int) *Slots { return &Slots{limit: limit, held: make(map[string]int)} }
 
-// Change sets the limit per key. Slots that are already held are not revoked.
-func (s *Slots) Change(limit int) {
+// SetLimit sets the limit per key. Slots that are already held are not revoked.
+func (s *Slots) SetLimit(limit int) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.limit = limit

@@ -118,13 +118,13 @@ func TestLimitsChange(t *testing.T) {
 	release, _ := s.Take("a")
 	defer release()
 
-	b.Change(time.Hour, 1)
+	b.SetRate(time.Hour, 1)
 	if ok, _ := b.Take("a"); ok {
 		t.Error("the same limit again fills the bucket")
 	}
 
-	b.Change(time.Hour, 2)
-	s.Change(2)
+	b.SetRate(time.Hour, 2)
+	s.SetLimit(2)
 	ok, _ := b.Take("a")
 	if _, free := s.Take("a"); !ok || !free {
 		t.Errorf("the new limits don't count: token %v, slot %v", ok, free)

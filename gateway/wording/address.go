@@ -44,9 +44,9 @@ func AddressWarning(addr string, kind desk.AddressKind) string {
 	return AddressTypo(addr)
 }
 
-// AddressOffer explains why an email address is suggested as the patron's own. It returns "" for
+// AddressSuggestion explains why an email address is suggested as the patron's own. It returns "" for
 // kinds that are never suggested.
-func AddressOffer(kind desk.AddressKind) string {
+func AddressSuggestion(kind desk.AddressKind) string {
 	return map[desk.AddressKind]string{
 		desk.AddressReplyTo:   "the email’s Reply-To address",
 		desk.AddressInText:    "mentioned in the email",

@@ -9,9 +9,9 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// Departure describes what the departure of an account or a department affects. It reads correctly
+// DepartureImpact describes what the departure of an account or a department affects. It reads correctly
 // both before and after the change, and is "" if nothing is affected.
-func Departure(x desk.DepartureImpact) string {
+func DepartureImpact(x desk.DepartureImpact) string {
 	var sentences []string
 	add := func(format string, names []string) {
 		if len(names) > 0 {

@@ -4,8 +4,8 @@ package wording
 
 import "refdesk/cluster/desk"
 
-// DraftWrittenFor warns the author of a draft that could not keep its recipients. It is "" for any other.
-func DraftWrittenFor(d *desk.Draft) string {
+// DraftRecipientsWarning warns the author of a draft that could not keep its recipients. It is "" for any other.
+func DraftRecipientsWarning(d *desk.Draft) string {
 	switch len(d.WrittenFor) {
 	case 0:
 		return ""

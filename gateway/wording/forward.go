@@ -4,9 +4,9 @@ package wording
 
 import "refdesk/cluster/desk"
 
-// ForwardNews describes a parent's entry about a reply to one of its forwards, or about a delivery
+// ForwardUpdate describes a parent's entry about a reply to one of its forwards, or about a delivery
 // problem there. It returns "" for any other entry.
-func ForwardNews(e *desk.TicketEntry) string {
+func ForwardUpdate(e *desk.TicketEntry) string {
 	switch e.What {
 	case desk.ForwardReplied:
 		return "There is a new reply to a forward."

@@ -9,7 +9,7 @@ import (
 )
 
 // MergedPatronsEntry names a note or forward that an admin should review, without its text.
-func JointEntry(e desk.MergedPatronsEntry) string {
+func MergedPatronsEntry(e desk.MergedPatronsEntry) string {
 	text := "note"
 	if e.Forward != 0 {
 		text = fmt.Sprintf("forward %d", e.Forward)

@@ -4,6 +4,6 @@ package wording
 
 import "refdesk/cluster/desk"
 
-// Labelled returns "label: value", without the colon if the label ends in punctuation such as a
+// LabelledValue returns "label: value", without the colon if the label ends in punctuation such as a
 // question mark or a colon. A full stop keeps it, because it usually ends an abbreviation.
-func Labelled(label, value string) string { return desk.LabelledValue(label, value) }
+func LabelledValue(label, value string) string { return desk.LabelledValue(label, value) }

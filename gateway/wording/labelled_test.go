@@ -14,8 +14,8 @@ func TestLabelled(t *testing.T) {
 		"ماذا تحتاج؟":       "ماذا تحتاج؟ x",
 		"需要什么？":             "需要什么？ x",
 	} {
-		if got := Labelled(label, "x"); got != want {
-			t.Errorf("Labelled(%q) = %q, want %q", label, got, want)
+		if got := LabelledValue(label, "x"); got != want {
+			t.Errorf("LabelledValue(%q) = %q, want %q", label, got, want)
 		}
 	}
 }

@@ -62,8 +62,8 @@ func NotSent(e *desk.TicketEntry, who string) string {
 	return why + rest
 }
 
-// AddressKept describes a desk.RequesterKept entry.
-func AddressKept(chat uint64) string {
+// RequesterKept describes a desk.RequesterKept entry.
+func RequesterKept(chat uint64) string {
 	return fmt.Sprintf("Another email address was given in chat %d. Answers do not go there, because it may belong to a different person. "+
 		"Check it in the chat before you change the address.", chat)
 }

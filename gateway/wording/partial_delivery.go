@@ -33,8 +33,8 @@ func PartialDelivery(rd desk.Reader, e *desk.TicketEntry) string {
 	return delayed
 }
 
-// WasStopped reports whether a change of address stopped an outgoing email before it was sent.
-func WasStopped(rd desk.Reader, mail uint64) bool {
+// WasMailCancelled reports whether a change of address stopped an outgoing email before it was sent.
+func WasMailCancelled(rd desk.Reader, mail uint64) bool {
 	m, err := rd.MailOut(mail)
 	return err == nil && m.WasCancelled()
 }

@@ -67,9 +67,9 @@ func FirstWords(s string, n int) string {
 	return s
 }
 
-// CutAtBlank truncates s to at most n runes plus "…", breaking at a space in the second half if
+// TruncateAtWord truncates s to at most n runes plus "…", breaking at a space in the second half if
 // there is one.
-func CutAtBlank(s string, n int) string {
+func TruncateAtWord(s string, n int) string {
 	s, more := firstRunes(s, n)
 	if !more {
 		return s

@@ -195,7 +195,7 @@ func (n *Node) buildMonitor(metrics *prometheus.Registry) {
 		IndexProgress: n.search.Progress,
 		ModelErr:      n.search.Model.Err,
 		Notify:        n.opts.Serving,
-		TellAdmins:    n.router.TellAdmins,
+		TellAdmins:    n.router.NotifyAdmins,
 		Demo:          n.isDemo(),
 		Timing:        health.DefaultTiming(),
 		Log:           n.log,
@@ -203,7 +203,7 @@ func (n *Node) buildMonitor(metrics *prometheus.Registry) {
 
 	n.monitor.RegisterMetrics(metrics, func() map[string]int {
 		return map[string]int{
-			"xmpp":   len(n.router.Live()),
+			"xmpp":   len(n.router.LiveSessions()),
 			"web":    len(n.pages.LiveSessions()),
 			"patron": len(n.widget.Attached()),
 		}

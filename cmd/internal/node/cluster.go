@@ -206,7 +206,7 @@ func (n *Node) live() (sessions []string, chats []uint64) {
 	if !n.isBuilt() {
 		return nil, nil
 	}
-	return append(n.router.Live(), n.pages.LiveSessions()...), n.widget.Attached()
+	return append(n.router.LiveSessions(), n.pages.LiveSessions()...), n.widget.Attached()
 }
 
 // answerStanza passes an IQ from another node to the XMPP router.

@@ -25,7 +25,7 @@ func anaTypes(text string, want ...string) step {
 		d.act(func() {
 			a, err := d.bot.Handle(d.t.Context(), console.Input{Actor: desk.StaffActor("ana", ""), Conversation: console.Conversation{Ticket: 1}, Body: text})
 			d.must(err)
-			d.assertPhrases("the response to "+text, a.Written(), want...)
+			d.assertPhrases("the response to "+text, a.ForXMPP(), want...)
 		})
 	}
 }

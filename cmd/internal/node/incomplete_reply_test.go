@@ -82,7 +82,7 @@ func TestBotAsksAboutIncompleteReply(t *testing.T) {
 		key := desk.IdempotencyKey{Kind: desk.KeyWeb, Principal: account, ID: id}
 		a, err := bot.Handle(t.Context(), console.Input{Actor: desk.StaffActor(account, ""), Key: key, Conversation: console.Conversation{Ticket: n}, Body: "!send"})
 		d.must(err)
-		d.assertShows(a.Written(), want)
+		d.assertShows(a.ForXMPP(), want)
 	}
 	_, err := bot.Handle(t.Context(), console.Input{Actor: desk.StaffActor("admin", ""), Conversation: console.Conversation{Ticket: n}, Body: "!reply"})
 	d.must(err)
@@ -97,5 +97,5 @@ func TestBotAsksAboutIncompleteReply(t *testing.T) {
 	form := map[string][]string{"to": {department}, "address": {"bea@patron.test"}, "text": {"Forms"}, "answer": {"See attached."}, "anyway": {"0"}}
 	a, err := bot.Submit(t.Context(), console.Input{Actor: desk.StaffActor("ana", "")}, "ticket", form)
 	d.must(err)
-	d.assertShows(a.Written(), "Not created", "no file")
+	d.assertShows(a.ForXMPP(), "Not created", "no file")
 }

@@ -37,9 +37,9 @@ func (d *agingDesk) botAt(conversation console.Conversation) func(text, want str
 		d.t.Helper()
 		a, err := bot.Handle(d.t.Context(), console.Input{Actor: desk.StaffActor("ana", ""), Conversation: conversation, Body: text})
 		d.must(err)
-		d.assertShows(a.Written(), want)
-		if strings.Contains(strings.ToLower(a.Written()), retained.prefix()) {
-			d.t.Errorf("the answer to %q repeats a secret: %s", text, a.Written())
+		d.assertShows(a.ForXMPP(), want)
+		if strings.Contains(strings.ToLower(a.ForXMPP()), retained.prefix()) {
+			d.t.Errorf("the answer to %q repeats a secret: %s", text, a.ForXMPP())
 		}
 	}
 }

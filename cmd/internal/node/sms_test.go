@@ -153,7 +153,7 @@ func TestSMSAlertsStaffOnDuty(t *testing.T) {
 	for account, want := range map[string]string{"ana": `^New ticket 1 \+.*by SMS.*\nReply 1 to open it\nNew text in ticket 1 .*\nReply 1 to open it\n$`, "ben": "^$"} {
 		got, err := desk.Get(t.Context(), d.node.ReplicatedStore(), desk.StaffActor(account, ""), func(r desk.Reader) (alerts string) {
 			for _, e := range events {
-				if text, ok := console.EventForXMPP(r, account, *e); ok && console.RingsFor(r, account, *e) {
+				if text, ok := console.EventForXMPP(r, account, *e); ok && console.ShouldRing(r, account, *e) {
 					alerts += text + "\n"
 				}
 			}

@@ -127,12 +127,12 @@ func Read(r io.Reader, o Options) (*File, error) {
 	}
 
 	if heading := f.heading("opened"); zonedHeading.MatchString(heading) {
-		f.Note(0, "the heading «%.60s» names a time zone, but times without an offset are read in %s; "+
+		f.Warn(0, "the heading «%.60s» names a time zone, but times without an offset are read in %s; "+
 			"if they differ, choose a department in the file's time zone, or add the offset to each time", heading, o.Zone)
 	}
 
 	f.noteOtherKind()
-	t.NoteDiscarded(&f.Report, f.mergedFields()...)
+	t.WarnOfDiscarded(&f.Report, f.mergedFields()...)
 	rows, err := f.groupRows()
 	if err != nil {
 		return nil, err
@@ -233,7 +233,7 @@ func (f *File) noteOtherKind() {
 	}
 
 	if detected := f.detectKind(false); detected != f.Kind && detected == f.detectKind(f.rowPerMessage) {
-		f.Note(0, "the rows are read as %s, but the columns suggest %s; check «Import as»", f.Kind, detected)
+		f.Warn(0, "the rows are read as %s, but the columns suggest %s; check «Import as»", f.Kind, detected)
 	}
 }
 
@@ -367,7 +367,7 @@ func (f *File) scan(rows []rowGroup) error {
 		f.warn(f.table.At(g.rows[0]).Line, f.parseConversation(g).identifySpeakers(f).warning())
 	}
 	if unanswered && !f.table.Has("state") {
-		f.Note(0, "there is no status column, so tickets are imported as closed, even unanswered ones that are over %d days old; "+
+		f.Warn(0, "there is no status column, so tickets are imported as closed, even unanswered ones that are over %d days old; "+
 			"to keep some open, add a column Status with open or closed", recentDays)
 	}
 
@@ -381,7 +381,7 @@ func (f *File) scan(rows []rowGroup) error {
 
 	slices.SortFunc(f.Departments, func(a, b Department) int { return strings.Compare(a.Name, b.Name) })
 	if len(f.groups) == 0 {
-		return f.Nothing("the file has no rows that can be imported")
+		return f.NoRowsError("the file has no rows that can be imported")
 	}
 	return nil
 }
@@ -423,9 +423,9 @@ func (f *File) warn(line int, w warning) {
 	f.warned[w.format]++
 	switch n := f.warned[w.format]; {
 	case n <= maxSimilarWarnings:
-		f.Note(line, w.format, w.args...)
+		f.Warn(line, w.format, w.args...)
 	case n == maxSimilarWarnings+1:
-		f.Note(line, w.format+" (later rows with this problem are not listed)", w.args...)
+		f.Warn(line, w.format+" (later rows with this problem are not listed)", w.args...)
 	}
 }
 

@@ -8,16 +8,16 @@ import (
 	"refdesk/gateway/format/sheet"
 )
 
-// Converted is like sheet.Table.Converted.
-func (f *File) Converted() string { return f.source.Converted() }
+// AsUTF8 is like sheet.Table.AsUTF8.
+func (f *File) AsUTF8() string { return f.source.AsUTF8() }
 
-// Misreadings yields conversation n as it would be read in each wrong encoding, as the only conversation
+// WrongDecodings yields conversation n as it would be read in each wrong encoding, as the only conversation
 // of a file.
-func (r Reading) Misreadings(n int) iter.Seq[*File] {
+func (r Interpretation) WrongDecodings(n int) iter.Seq[*File] {
 	return func(yield func(*File) bool) {
 		g := r.groups[n]
 		var messages []message
-		for table, rows := range r.table.Misreadings(g.rows, "opened", "sent") {
+		for table, rows := range r.table.WrongDecodings(g.rows, "opened", "sent") {
 			if messages == nil {
 				messages = r.parseConversation(g).messages
 			}

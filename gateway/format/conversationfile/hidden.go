@@ -14,5 +14,5 @@ func (f *File) noteHidden() {
 	for _, g := range f.groups {
 		imported = append(imported, g.rows...)
 	}
-	f.table.NoteHidden(&f.Report, imported)
+	f.table.AskAboutHidden(&f.Report, imported)
 }

@@ -111,7 +111,7 @@ func (f *File) chooseLayout() *File {
 		}
 	}
 
-	f.Note(0, "rows with the same «%.60s» are kept apart, because they may be from different patrons; "+
+	f.Warn(0, "rows with the same «%.60s» are kept apart, because they may be from different patrons; "+
 		"if they are messages of one conversation, map %s", l.id.Heading, l.mappingToJoin())
 	return f
 }
@@ -177,10 +177,10 @@ func (f *File) noteJoined() {
 	if author != "" && !f.table.Has("name") {
 		note += fmt.Sprintf(` and map «%.60s» to "name"`, author)
 	}
-	f.Note(0, "%s", note)
+	f.Warn(0, "%s", note)
 
 	if !f.table.Has("author", "author id", "author role") {
-		f.Note(0, `no column names the senders, so all messages are read as the patron's; if there is one, map it to "author"`)
+		f.Warn(0, `no column names the senders, so all messages are read as the patron's; if there is one, map it to "author"`)
 	}
 	f.noteDoubtfulJoin(id)
 }
@@ -195,10 +195,10 @@ func (f *File) noteDoubtfulJoin(heading string) {
 		switch id := last.Cell("id"); {
 		case len(g.rows) == 1:
 		case id == "0", sheet.IsScientific(id):
-			f.Note(line, "%d rows are joined by «%.40s», which may not be a real ID; check that they are one patron's", len(g.rows), id)
+			f.Warn(line, "%d rows are joined by «%.40s», which may not be a real ID; check that they are one patron's", len(g.rows), id)
 			return
 		case f.Kind == desk.ImportedChats && !f.reusesIDs && dated && ended.Sub(g.opened) > maxChatSpan:
-			f.Note(line, "this chat lasts over twelve hours; if the numbers are reused for other patrons, map «%.60s» to %q", heading, dailyID)
+			f.Warn(line, "this chat lasts over twelve hours; if the numbers are reused for other patrons, map «%.60s» to %q", heading, dailyID)
 			return
 		}
 	}
@@ -210,11 +210,11 @@ func (s *layoutSample) findID() (id sheet.SampledColumn, ok bool) {
 	for _, c := range s.columns {
 		isNamed := conversationHeading.MatchString(sheet.Key(c.Heading))
 		switch {
-		case isNamed && (c.Holds == "id" || ((c.Holds == "" || c.Holds == "transcript") && c.Mostly(isCode))):
+		case isNamed && (c.Holds == "id" || ((c.Holds == "" || c.Holds == "transcript") && c.MostlyMatches(isCode))):
 			named = append(named, c)
 		case c.Holds == "id":
 			generic = append(generic, c)
-		case c.Holds == "" && c.Mostly(isCode):
+		case c.Holds == "" && c.MostlyMatches(isCode):
 			unknown = append(unknown, c)
 		}
 	}
@@ -247,10 +247,10 @@ func (s *layoutSample) findText(t *sheet.Table, id sheet.SampledColumn) (text sh
 		case c.Heading == id.Heading:
 		case c.Holds == "transcript":
 			continued := slices.ContainsFunc(s.repeats, func(r repeatedID) bool { return openedAt(s.rows[r.row]) == "" })
-			return c, field == "" && !continued && s.varies(c) && !c.Mostly(isCode) && !slices.ContainsFunc(c.Cells, isTranscript)
+			return c, field == "" && !continued && s.varies(c) && !c.MostlyMatches(isCode) && !slices.ContainsFunc(c.Cells, isTranscript)
 		case c.Holds == field && field != "" && !ok:
 			text = c
-			ok = s.varies(c) && !c.Mostly(isTranscript)
+			ok = s.varies(c) && !c.MostlyMatches(isTranscript)
 		}
 	}
 	return text, ok
@@ -268,7 +268,7 @@ func (s *layoutSample) findSenders() (senders []sheet.SampledColumn, role *sheet
 	byField := map[string][]sheet.SampledColumn{}
 	for _, c := range s.columns {
 		switch {
-		case !s.varies(c), c.Holds == "" && !c.Mostly(isName):
+		case !s.varies(c), c.Holds == "" && !c.MostlyMatches(isName):
 		case c.Holds == "" && !slices.ContainsFunc(c.Cells, notRole):
 			role = &c
 		default:
@@ -321,7 +321,7 @@ func mixesPatrons(t *sheet.Table, id sheet.SampledColumn, senders []sheet.Sample
 	for row := range t.Peek() {
 		sender := ""
 		if len(senders) > 0 {
-			sender = senders[0].In(row)
+			sender = senders[0].TextIn(row)
 		}
 
 		_, addresses := parseAddresses(strings.ToLower(row.Cell("email") + "," + sender))
@@ -329,7 +329,7 @@ func mixesPatrons(t *sheet.Table, id sheet.SampledColumn, senders []sheet.Sample
 			continue
 		}
 
-		current := id.In(row)
+		current := id.TextIn(row)
 		if earlier, seen := onlyID[addresses[0]]; seen && earlier != current {
 			current = ""
 		}

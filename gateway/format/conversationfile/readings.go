@@ -12,9 +12,9 @@ import (
 	"refdesk/gateway/format/sheet"
 )
 
-// Reading is one way in which an earlier import may have read a file. Its timestamps are read as UTC;
+// Interpretation is one way in which an earlier import may have read a file. Its timestamps are read as UTC;
 // Starts accounts for the time zone.
-type Reading struct {
+type Interpretation struct {
 	*File
 	OtherDates bool // it has another date order
 
@@ -22,10 +22,10 @@ type Reading struct {
 	zone  *time.Location // in which the file is read now
 }
 
-// Readings returns the ways in which an earlier import may have read the file: as chats or tickets,
+// Interpretations returns the ways in which an earlier import may have read the file: as chats or tickets,
 // with rows joined or apart, with fewer column choices, and in either date order. Each has only the
 // conversations that may have started at one of the times, which must be sorted.
-func (f *File) Readings(times []desk.Time) (readings []Reading) {
+func (f *File) Interpretations(times []desk.Time) (readings []Interpretation) {
 	timings := f.findTimings(times)
 	if len(timings) == 0 {
 		return nil
@@ -40,7 +40,7 @@ func (f *File) Readings(times []desk.Time) (readings []Reading) {
 				reading.opts.Dates = t.order
 				reading.opts.Zone = time.UTC
 				reading.addGroups(groups, t.starts)
-				readings = append(readings, Reading{&reading, t.order != f.opts.Dates, times, f.opts.Zone})
+				readings = append(readings, Interpretation{&reading, t.order != f.opts.Dates, times, f.opts.Zone})
 			}
 		}
 	}
@@ -181,8 +181,8 @@ func (l *messageLayout) variants(f *File) []*File {
 	return all
 }
 
-// Messages returns the first line of each row of conversation n.
-func (f *File) Messages(n int) (lines []int) {
+// RowLines returns the first line of each row of conversation n.
+func (f *File) RowLines(n int) (lines []int) {
 	for _, row := range f.groups[n].rows {
 		lines = append(lines, row.Line())
 	}

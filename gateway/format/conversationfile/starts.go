@@ -10,8 +10,8 @@ import (
 	"refdesk/cluster/desk/rota"
 )
 
-// Start is a time at which an earlier import may have had a conversation start.
-type Start struct {
+// StartTime is a time at which an earlier import may have had a conversation start.
+type StartTime struct {
 	At        desk.Time
 	OtherZone bool // the file's current time zone gives another time
 	Rounded   bool // it equals the row's time only to the minute, since one of them has no seconds
@@ -23,8 +23,8 @@ var utcOffsets = []float64{
 	6, 6.5, 7, 8, 8.5, 8.75, 9, 9.5, 9.75, 10, 10.5, 11, 11.5, 12, 12.75, 13, 13.75, 14,
 }
 
-// Starts returns those of the reading's times that are the start of conversation n in some time zone.
-func (r Reading) Starts(n int) []Start {
+// StartTimes returns those of the reading's times that are the start of conversation n in some time zone.
+func (r Interpretation) StartTimes(n int) []StartTime {
 	opened := r.groups[n].opened
 	row := r.table.At(r.groups[n].rows[0])
 
@@ -41,12 +41,12 @@ func (r Reading) Starts(n int) []Start {
 
 	// Midnight in Honolulu is midnight on Kiritimati too, but of another day.
 	current := desk.TimeOf(inZone(opened, r.zone))
-	return slices.DeleteFunc(starts, func(s Start) bool { return s.At.Sub(current).Abs() == 24*time.Hour })
+	return slices.DeleteFunc(starts, func(s StartTime) bool { return s.At.Sub(current).Abs() == 24*time.Hour })
 }
 
-// MessagesAt is like Messages, without the later rows whose time is none of the sorted times in any zone. If
+// RowLinesAt is like Messages, without the later rows whose time is none of the sorted times in any zone. If
 // times is empty, it omits none.
-func (r Reading) MessagesAt(n int, times []desk.Time) (lines []int) {
+func (r Interpretation) RowLinesAt(n int, times []desk.Time) (lines []int) {
 	rows := r.groups[n].rows
 	first := openedAt(r.table.At(rows[0]))
 
@@ -61,7 +61,7 @@ func (r Reading) MessagesAt(n int, times []desk.Time) (lines []int) {
 }
 
 // startsInAnyZone returns those of the sorted times at which the clocks of some time zone showed clock.
-func startsInAnyZone(clock time.Time, times []desk.Time, current *time.Location) (starts []Start) {
+func startsInAnyZone(clock time.Time, times []desk.Time, current *time.Location) (starts []StartTime) {
 	local := inZone(clock, current)
 	starts = startsAt(local, times, false)
 	for _, hours := range utcOffsets {
@@ -72,8 +72,8 @@ func startsInAnyZone(clock time.Time, times []desk.Time, current *time.Location)
 	return starts
 }
 
-// startsAt returns those of the sorted times whose Shift from at is 0, each once.
-func startsAt(at time.Time, times []desk.Time, otherZone bool) (starts []Start) {
+// startsAt returns those of the sorted times whose StartOffset from at is 0, each once.
+func startsAt(at time.Time, times []desk.Time, otherZone bool) (starts []StartTime) {
 	exact := desk.TimeOf(at)
 	minute := desk.TimeOf(at.Truncate(time.Minute))
 
@@ -83,16 +83,16 @@ func startsAt(at time.Time, times []desk.Time, otherZone bool) (starts []Start) 
 			return starts
 		}
 
-		if Shift(exact, times[i]) == 0 {
-			starts = append(starts, Start{At: times[i], OtherZone: otherZone, Rounded: times[i] != exact})
+		if StartOffset(exact, times[i]) == 0 {
+			starts = append(starts, StartTime{At: times[i], OtherZone: otherZone, Rounded: times[i] != exact})
 		}
 		from = times[i] + 1
 	}
 }
 
-// Shift returns the difference between two start times. If either has no seconds it ignores the other's,
+// StartOffset returns the difference between two start times. If either has no seconds it ignores the other's,
 // because a spreadsheet drops them when it saves a file.
-func Shift(a, b desk.Time) time.Duration {
+func StartOffset(a, b desk.Time) time.Duration {
 	minuteA := desk.TimeOf(a.Std().Truncate(time.Minute))
 	minuteB := desk.TimeOf(b.Std().Truncate(time.Minute))
 	if a == minuteA || b == minuteB {

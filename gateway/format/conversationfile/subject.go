@@ -76,7 +76,7 @@ func (f *File) checkText() error {
 			f.MustChoose = c.Heading
 			return fmt.Errorf("the column «%.60s» may hold the patrons' messages; map it to \"message\", or choose to ignore it", c.Heading)
 		}
-		f.Note(0, "the column «%.60s» is ignored, so only subjects are imported; if it holds the patrons' messages, map it to \"message\"", c.Heading)
+		f.Warn(0, "the column «%.60s» is ignored, so only subjects are imported; if it holds the patrons' messages, map it to \"message\"", c.Heading)
 	}
 
 	if !t.Has("transcript", "question", "details", "message") {
@@ -93,7 +93,7 @@ func (f *File) fillsOpenTicket(c sheet.SampledColumn) bool {
 	}
 
 	for row := range f.table.Peek() {
-		if c.In(row) != "" && f.stateOf(&conversation{}, row) != desk.TicketClosed {
+		if c.TextIn(row) != "" && f.stateOf(&conversation{}, row) != desk.TicketClosed {
 			return true
 		}
 	}
@@ -110,7 +110,7 @@ func unreadMessages(t *sheet.Table) (unread []sheet.SampledColumn) {
 	_, columns := t.Sample()
 	for _, c := range columns {
 		switch {
-		case c.Holds == "transcript" && !c.Mostly(isCode), c.Holds == "question" && !subjectHeading.MatchString(sheet.Key(c.Heading)):
+		case c.Holds == "transcript" && !c.MostlyMatches(isCode), c.Holds == "question" && !subjectHeading.MatchString(sheet.Key(c.Heading)):
 			return nil
 		case c.Holds == "" && c.IsProse():
 			unread = append(unread, c)

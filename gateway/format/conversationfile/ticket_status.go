@@ -94,7 +94,7 @@ func (f *File) listStatus(values *sheet.Mapper, c *conversation, row sheet.Row) 
 	})
 	if !v.Mapped() && !c.inDoubt && !f.notedStatuses[v.Text] {
 		f.notedStatuses[v.Text] = true
-		f.Note(row.Line, "the status «%.60s» is unknown, so its tickets are imported as closed; map it to open if they are not", status)
+		f.Warn(row.Line, "the status «%.60s» is unknown, so its tickets are imported as closed; map it to open if they are not", status)
 	}
 }
 

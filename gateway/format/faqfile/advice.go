@@ -25,7 +25,7 @@ func (t *Table) noteLinkColumn(rows *sheet.Table, overrides sheet.Overrides) {
 				continue
 			}
 
-			t.Note(0, "the column «%.60s» is read as each FAQ's URL on your old site, which patrons don't see; "+
+			t.Warn(0, "the column «%.60s» is read as each FAQ's URL on your old site, which patrons don't see; "+
 				"if it holds links for patrons, move them into the answers and remove the column", heading)
 			return
 		}
@@ -37,7 +37,7 @@ func (t *Table) noteLinkColumn(rows *sheet.Table, overrides sheet.Overrides) {
 func (t *Table) noteCommaTopics() {
 	for i, faq := range t.FAQs {
 		if len(faq.Topics) == 1 && strings.Contains(faq.Topics[0], ",") {
-			t.Note(t.Sources[i].Line, "«%.80s» is read as one topic; separate topics with semicolons throughout the file, as in «%.80s»",
+			t.Warn(t.Sources[i].Line, "«%.80s» is read as one topic; separate topics with semicolons throughout the file, as in «%.80s»",
 				faq.Topics[0], strings.ReplaceAll(faq.Topics[0], ",", ";"))
 			return
 		}
@@ -55,7 +55,7 @@ func (t *Table) noteNestedQuestions() {
 		}
 
 		if m := questionSubheading.FindStringSubmatch(faq.Answer); m != nil {
-			t.Note(t.Sources[i].Line, "«%.80s» and the questions below it are read as one FAQ; to separate them, "+
+			t.Warn(t.Sources[i].Line, "«%.80s» and the questions below it are read as one FAQ; to separate them, "+
 				"start each question with a single #, as in «# %.80s», and remove the title and section headings",
 				faq.Question, strings.Trim(m[1], "*"))
 		}

@@ -73,7 +73,7 @@ func newMapper(rows *sheet.Table, o Options, report *sheet.Report) *mapper {
 	m.trial = false
 
 	*report = rows.Report()
-	rows.NoteDiscarded(report, "state", "public", "draft", "visible from", "visible until", "label", sheet.GroupField)
+	rows.WarnOfDiscarded(report, "state", "public", "draft", "visible from", "visible until", "label", sheet.GroupField)
 	m.report = report
 	m.values = sheet.NewMapper(report, o.Overrides, o.Review)
 	m.allRows = !check.HasStatus && !rows.Has(sheet.GroupField)
@@ -87,7 +87,7 @@ func newMapper(rows *sheet.Table, o Options, report *sheet.Report) *mapper {
 func explainGroups(report *sheet.Report, overrides sheet.Overrides) {
 	for _, c := range report.Columns {
 		if c.Holds == sheet.GroupField && overrides[sheet.Key(c.Heading)] == "" {
-			report.Note(0, "the column «%.60s» may restrict access, so check how its values are mapped; if it is harmless, "+
+			report.Warn(0, "the column «%.60s» may restrict access, so check how its values are mapped; if it is harmless, "+
 				"ignore it (--map %q)", c.Heading, c.Heading+"=")
 		}
 	}
@@ -162,17 +162,17 @@ func (m *mapper) explainDraft(line int, question, field, heading string, v *shee
 	switch {
 	case v.Chosen, heading == sheet.AllRows:
 	case !v.Mapped() && field == "state" && v.Text != "":
-		m.report.Note(line, "«%.80s» has the unknown status «%.40s», so it is imported as a draft", question, v.Text)
+		m.report.Warn(line, "«%.80s» has the unknown status «%.40s», so it is imported as a draft", question, v.Text)
 	case !v.Mapped() && field == sheet.GroupField:
-		m.report.Note(line, "«%.80s» is held back, because «%.40s» in the column «%.60s» is not mapped",
+		m.report.Warn(line, "«%.80s» is held back, because «%.40s» in the column «%.60s» is not mapped",
 			question, v.Text, heading)
 	case !v.Mapped():
-		m.report.Note(line, "«%.80s» is imported as a draft, because «%.40s» in the column «%.60s» is not mapped",
+		m.report.Warn(line, "«%.80s» is imported as a draft, because «%.40s» in the column «%.60s» is not mapped",
 			question, v.Text, heading)
 	case heading == sheet.Labels:
-		m.report.Note(line, "«%.80s» is imported as a draft because of the label in its title", question)
+		m.report.Warn(line, "«%.80s» is imported as a draft because of the label in its title", question)
 	case field != "state":
-		m.report.Note(line, "«%.80s» is imported as a draft because of the column «%.60s»", question, heading)
+		m.report.Warn(line, "«%.80s» is imported as a draft because of the column «%.60s»", question, heading)
 	}
 }
 

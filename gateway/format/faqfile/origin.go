@@ -46,7 +46,7 @@ func (t *Table) readOrigin(row sheet.Row, faq *desk.FAQ) {
 	}
 
 	if len(id) > desk.MaxOldFAQID || len(page) > desk.MaxOldFAQURL {
-		t.Note(row.Line, "«%.80s» gets no redirect, because its ID or URL is too long", faq.Question)
+		t.Warn(row.Line, "«%.80s» gets no redirect, because its ID or URL is too long", faq.Question)
 		return
 	}
 	faq.OldID = id

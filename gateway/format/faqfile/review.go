@@ -45,5 +45,5 @@ func (t *Table) readReviewDate(row sheet.Row, faq *desk.FAQ) {
 			return
 		}
 	}
-	t.Note(row.Line, "the review date «%.40s» was left out; write it as YYYY-MM-DD", cell)
+	t.Warn(row.Line, "the review date «%.40s» was left out; write it as YYYY-MM-DD", cell)
 }

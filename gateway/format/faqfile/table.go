@@ -150,8 +150,8 @@ func readTable(r io.Reader, o Options) (*Table, error) {
 
 	for {
 		row, ok := rows.Next()
-		if err := t.GiveUp(); err != nil || !ok {
-			rows.NoteHidden(&t.Report, imported)
+		if err := t.CheckSkipLimit(); err != nil || !ok {
+			rows.AskAboutHidden(&t.Report, imported)
 			if !m.ownExport {
 				t.noteCommaTopics()
 			}
@@ -210,7 +210,7 @@ func (t *Table) parseRow(row sheet.Row, shortcodes bool) desk.FAQ {
 	}
 
 	for _, warning := range slices.Concat(questionWarnings, shortcodeWarnings, shortWarnings, answerWarnings) {
-		t.Note(row.Line, "%s", warning)
+		t.Warn(row.Line, "%s", warning)
 	}
 
 	faq := desk.FAQ{
@@ -230,7 +230,7 @@ func (t *Table) parseRow(row sheet.Row, shortcodes bool) desk.FAQ {
 	if views, err := strconv.ParseUint(digits, 10, 32); err == nil {
 		faq.Views = views
 	} else if digits != "" {
-		t.Note(row.Line, "«%.60s» is not a number of views and was ignored", row.Cell("views"))
+		t.Warn(row.Line, "«%.60s» is not a number of views and was ignored", row.Cell("views"))
 	}
 
 	return faq

@@ -46,7 +46,7 @@ func (imp *importer) fit(department string, staff []*desk.Staff) error {
 
 	switch {
 	case fits():
-		imp.out.Note(0, "weekly repeats were combined, so %d shifts are stored as %d, with the same dates", count, len(r.Shifts))
+		imp.out.Warn(0, "weekly repeats were combined, so %d shifts are stored as %d, with the same dates", count, len(r.Shifts))
 		return nil
 	case len(r.Shifts) > desk.MaxShifts:
 		return fmt.Errorf("%s has %d shifts, but the limit is %d per department, counting weekly repeats once: export fewer weeks",

@@ -247,7 +247,7 @@ func (imp *importer) importEvent(e *event) error {
 
 	accounts, err := imp.eventStaff(e)
 	if len(accounts) > 0 && err != nil {
-		imp.out.Note(e.line, "%s", err)
+		imp.out.Warn(e.line, "%s", err)
 	} else if err != nil {
 		return err
 	}

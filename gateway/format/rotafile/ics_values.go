@@ -123,7 +123,7 @@ func (imp *importer) lookupZone(line int, name string) zoneInfo {
 		if zone != nil && name != "Local" {
 			info = zoneInfo{zone, !constantOffset(zone, imp.zone, imp.now, imp.now.AddDate(1, 0, 0))}
 		} else {
-			imp.out.Note(line, "unknown time zone «%s»; using %s instead", truncate(name), imp.zone)
+			imp.out.Warn(line, "unknown time zone «%s»; using %s instead", truncate(name), imp.zone)
 		}
 	}
 

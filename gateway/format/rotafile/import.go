@@ -127,7 +127,7 @@ type importer struct {
 func (imp *importer) warnOnce(line int, warning string) {
 	if warning != "" && !imp.warned[warning] {
 		imp.warned[warning] = true
-		imp.out.Note(line, "%s", warning)
+		imp.out.Warn(line, "%s", warning)
 	}
 }
 

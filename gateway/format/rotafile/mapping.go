@@ -147,7 +147,7 @@ func (imp *importer) mapKinds(row sheet.Row, name string) (err error) {
 			switch {
 			case err != nil:
 			case v.Choice == isShift && absent && !v.Chosen:
-				imp.out.Note(row.Line, "the note «%s» may cancel this shift; if so, map it to no shift", truncate(cell))
+				imp.out.Warn(row.Line, "the note «%s» may cancel this shift; if so, map it to no shift", truncate(cell))
 			case v.Choice == isShift && v.NeedsChoice():
 				imp.warnOnce(row.Line, assumedShift(heading, cell))
 			case v.Choice == isShift:

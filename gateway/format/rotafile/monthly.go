@@ -49,7 +49,7 @@ func (imp *importer) expandMonthly(line int, shift desk.Shift, r rule) (out []de
 		}
 	}
 
-	imp.out.Note(line, "it repeats monthly, and its shifts until %s are imported; import the calendar again by then",
+	imp.out.Warn(line, "it repeats monthly, and its shifts until %s are imported; import the calendar again by then",
 		end.Format("2 January 2006"))
 	return out
 }

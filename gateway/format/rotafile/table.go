@@ -114,7 +114,7 @@ func (imp *importer) importTable(data []byte) error {
 		return err
 	}
 
-	t.NoteDiscarded(&imp.out.Report, "status", "show as", "absent", "notes")
+	t.WarnOfDiscarded(&imp.out.Report, "status", "show as", "absent", "notes")
 	if err := t.CheckDateColumns("date", "end date", "days", "from", "to", "times", "first", "last"); err != nil {
 		return err
 	}
@@ -154,7 +154,7 @@ func (imp *importer) importTable(data []byte) error {
 		imp.order, err = dates.Order()
 		if ambiguous, ok := errors.AsType[*rota.AmbiguousDates](err); ok && isUSFormat(t, rows) {
 			imp.order = rota.MonthFirst
-			imp.out.Note(ambiguous.Line, "%s was read as %s, as in US exports; if the day comes first, set the date order (--dates day)",
+			imp.out.Warn(ambiguous.Line, "%s was read as %s, as in US exports; if the day comes first, set the date order (--dates day)",
 				ambiguous.Text, rota.FormatLongDate(ambiguous.Month))
 		} else if err != nil {
 			return err
@@ -182,7 +182,7 @@ func (imp *importer) importRows(t *sheet.Table, rows []sheet.Row) {
 		}
 	}
 
-	t.NoteHidden(&imp.out.Report, imported)
+	t.AskAboutHidden(&imp.out.Report, imported)
 	imp.checkWeekly(t, lines)
 }
 
@@ -381,7 +381,7 @@ func (imp *importer) parseSchedule(row sheet.Row, s schedule) (shift desk.Shift,
 	if err == nil && imp.grid != "" {
 		imp.warnOnce(row.Line, warning)
 	} else if err == nil && warning != "" {
-		imp.out.Note(row.Line, "%s", warning)
+		imp.out.Warn(row.Line, "%s", warning)
 	}
 	return shift, err
 }

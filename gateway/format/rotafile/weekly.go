@@ -41,7 +41,7 @@ func (imp *importer) checkWeekly(t *sheet.Table, lines []int) {
 
 	if len(causes) == 0 {
 		if imp.first == 0 {
-			t.NoteWeeklyTitle(&imp.out.Report)
+			t.WarnOfWeeklyTitle(&imp.out.Report)
 		}
 		return
 	}

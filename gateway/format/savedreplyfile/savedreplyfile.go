@@ -68,12 +68,12 @@ func Read(r io.Reader, overrides sheet.Overrides) (*Table, error) {
 		}
 	}
 
-	rows.NoteDiscarded(&t.Report)
+	rows.WarnOfDiscarded(&t.Report)
 
 	var imported []sheet.RowPosition
 	texts := map[string]string{}
 	for row, ok := rows.Next(); ok; row, ok = rows.Next() {
-		if err := t.GiveUp(); err != nil {
+		if err := t.CheckSkipLimit(); err != nil {
 			return t, err
 		}
 
@@ -102,9 +102,9 @@ func Read(r io.Reader, overrides sheet.Overrides) (*Table, error) {
 		imported = append(imported, row.Position)
 	}
 
-	rows.NoteHidden(&t.Report, imported)
+	rows.AskAboutHidden(&t.Report, imported)
 	if len(t.Replies) == 0 {
-		return t, t.Nothing("the file has no replies to import")
+		return t, t.NoRowsError("the file has no replies to import")
 	}
 	return t, nil
 }
@@ -116,7 +116,7 @@ var validName = regexp.MustCompile(`^[a-z0-9._-]{1,60}$`)
 func (t *Table) parseReply(row sheet.Row) (desk.SavedReply, error) {
 	text, warnings := htmltext.Text(row.Text("text"))
 	for _, warning := range warnings {
-		t.Note(row.Line, "%s", warning)
+		t.Warn(row.Line, "%s", warning)
 	}
 
 	savedReply := desk.SavedReply{

@@ -37,16 +37,16 @@ func (c sheetChoice) note(r *Report, k TableKind) {
 
 	hidden := slices.Contains(c.Hidden, c.Sheet)
 	if hidden {
-		r.Note(0, "the sheet «%.60s» is hidden, but is read because it fits best; to import another, unhide and delete this one", c.Sheet)
+		r.Warn(0, "the sheet «%.60s» is hidden, but is read because it fits best; to import another, unhide and delete this one", c.Sheet)
 	}
 
 	switch {
 	case len(c.Other) > 0, len(c.Alike) > 1:
-		r.Note(0, "read from the sheet «%.60s» only, although there is also data in %s. %s", c.Sheet, listSome(unread), advice)
+		r.Warn(0, "read from the sheet «%.60s» only, although there is also data in %s. %s", c.Sheet, listSome(unread), advice)
 	case len(c.Alike) > 0:
-		r.Note(0, "read from the sheet «%.60s» only, although %s looks the same. %s", c.Sheet, unread[0], advice)
+		r.Warn(0, "read from the sheet «%.60s» only, although %s looks the same. %s", c.Sheet, unread[0], advice)
 	case !c.First && c.Sheet != "" && !hidden:
-		r.Note(0, "read from the sheet «%.60s», which has the headings", c.Sheet)
+		r.Warn(0, "read from the sheet «%.60s», which has the headings", c.Sheet)
 	}
 }
 

@@ -22,10 +22,10 @@ type columnConflict struct {
 	better          int // the other column in the first such row
 }
 
-// NoteDiscarded warns once about each column that competes with another for a field, so that a cell is
+// WarnOfDiscarded warns once about each column that competes with another for a field, so that a cell is
 // lost, and about cells without a heading. merged lists the fields for which the importer uses every
 // column. Call it before Next.
-func (t *Table) NoteDiscarded(r *Report, merged ...string) {
+func (t *Table) WarnOfDiscarded(r *Report, merged ...string) {
 	var contested [][]int
 	for field, columns := range t.columns {
 		if len(columns) > 1 && !slices.Contains(merged, field) && !slices.Contains(gridFields, field) {
@@ -59,7 +59,7 @@ func (t *Table) NoteDiscarded(r *Report, merged ...string) {
 	t.noteStrayCells(r, strayLines)
 	for _, column := range slices.Sorted(maps.Keys(conflicts)) {
 		c := conflicts[column]
-		r.Note(0, "«%.60s» and «%.60s» differ in %d of the rows, first on line %d, but the field %q keeps only one; "+
+		r.Warn(0, "«%.60s» and «%.60s» differ in %d of the rows, first on line %d, but the field %q keeps only one; "+
 			"to choose, ignore or remap a column", t.Heads[c.better], t.Heads[column], c.rows, c.firstLine, t.fieldAt(column))
 	}
 }
@@ -123,7 +123,7 @@ func (t *Table) noteMergedHeadings(r *Report, columns []int) {
 		headings = append(headings, fmt.Sprintf("«%.40s»", t.Heads[column]))
 	}
 
-	r.Note(0, "only the first column under each merged heading (%s) is read; unmerge it, and give each column a heading", listSome(headings))
+	r.Warn(0, "only the first column under each merged heading (%s) is read; unmerge it, and give each column a heading", listSome(headings))
 }
 
 // noteStrayCells does not quote the cells, since nothing shows whether they hold passwords.
@@ -144,5 +144,5 @@ func (t *Table) noteStrayCells(r *Report, lines []string) {
 	if t.choice.Sheet == "" { // not a workbook
 		advice = "if a comma or another separator has split a text, put the text in double quotes; otherwise, " + advice
 	}
-	r.Note(0, "cells without a heading are ignored on %s; %s", where, advice)
+	r.Warn(0, "cells without a heading are ignored on %s; %s", where, advice)
 }

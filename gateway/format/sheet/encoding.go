@@ -98,7 +98,7 @@ func (d Decoding) Describe(r *Report) {
 	r.Encoding = d.Name
 	r.EncodingQuestion = d.Question
 	if q := d.Question; q != nil && q.mixed {
-		r.Note(0, "line %d is not UTF-8, but other text in the file seems to be, and would be garbled as %s; "+
+		r.Warn(0, "line %d is not UTF-8, but other text in the file seems to be, and would be garbled as %s; "+
 			"if so, correct that line and save the file as UTF-8", q.Line, q.Choice)
 	}
 }
@@ -114,8 +114,8 @@ func CheckEncoding(data []byte, named string) error {
 	return err
 }
 
-// Converted returns the whole file in UTF-8, or "" if it is a workbook, is UTF-8 already or has a BOM.
-func (t *Table) Converted() string { return t.converted }
+// AsUTF8 returns the whole file in UTF-8, or "" if it is a workbook, is UTF-8 already or has a BOM.
+func (t *Table) AsUTF8() string { return t.converted }
 
 // excerptEncoding returns the encoding in which to show the line.
 func (q *EncodingQuestion) excerptEncoding() encoding.Encoding {

@@ -76,8 +76,8 @@ func (x headingIndex) lookupTranslated(heading string) match {
 	return m
 }
 
-// English translates a folded word if the glossary has it, and otherwise returns it unchanged.
-func English(word string) string {
+// TranslateToEnglish translates a folded word if the glossary has it, and otherwise returns it unchanged.
+func TranslateToEnglish(word string) string {
 	if m, ok := glossary[word]; ok {
 		return m.field
 	}

@@ -33,7 +33,7 @@ func (t *Table) PrepareGrid(r *Report, days GridDays) error {
 	}
 
 	if len(t.Heads) == maxColumns {
-		r.Note(0, "only the first %d columns are read", maxColumns)
+		r.Warn(0, "only the first %d columns are read", maxColumns)
 	}
 	if err := t.checkMergedHeadings(); err != nil {
 		return err
@@ -103,14 +103,14 @@ func (t *Table) noteRowsAbove(r *Report, days GridDays) {
 		}
 
 		if dates := row.otherDates(filled, days); len(dates) > 1 {
-			r.Note(0, "the dates on line %d (%s) are above the headings, and are not read; %s", row.Line, listSome(dates), datesAdvice)
+			r.Warn(0, "the dates on line %d (%s) are above the headings, and are not read; %s", row.Line, listSome(dates), datesAdvice)
 		} else if len(filled) > 1 || !isBlankRow(row.cells[:filled[0]]) {
 			lines = append(lines, row.Line)
 		}
 	}
 
 	if len(lines) > 0 {
-		r.Note(0, "cells above the headings are ignored on %s", listLines(lines))
+		r.Warn(0, "cells above the headings are ignored on %s", listLines(lines))
 	}
 }
 
@@ -138,10 +138,10 @@ func (t *Table) checkHeadingRows(r *Report, days GridDays) error {
 	switch {
 	case len(repeats) == 0:
 	case t.Has(DayHeading) && !days.RowDates:
-		r.Note(0, "repeated headings are skipped on %s, and the rows below join the same days; if they are another week, %s",
+		r.Warn(0, "repeated headings are skipped on %s, and the rows below join the same days; if they are another week, %s",
 			listLines(repeats), datesAdvice)
 	default:
-		r.Note(0, "repeated headings are skipped on %s, and the rows below join those above", listLines(repeats))
+		r.Warn(0, "repeated headings are skipped on %s, and the rows below join those above", listLines(repeats))
 	}
 	return nil
 }
@@ -238,7 +238,7 @@ func (t *Table) noteTitles(r *Report, days GridDays) {
 	}
 
 	if len(titles) > 0 {
-		r.Note(0, "titles between the rows (%s) do not change the days below them; if one begins another week, %s", listSome(titles), t.adviseOnDates())
+		r.Warn(0, "titles between the rows (%s) do not change the days below them; if one begins another week, %s", listSome(titles), t.adviseOnDates())
 	}
 }
 
@@ -250,9 +250,9 @@ func (t *Table) adviseOnDates() string {
 	return "write each row's day as a date with its year"
 }
 
-// NoteWeeklyTitle warns if text above a grid's headings has a digit, since it may say which week is
+// WarnOfWeeklyTitle warns if text above a grid's headings has a digit, since it may say which week is
 // meant. Call it if the grid's shifts have no dates.
-func (t *Table) NoteWeeklyTitle(r *Report) {
+func (t *Table) WarnOfWeeklyTitle(r *Report) {
 	if t.grid == nil {
 		return
 	}
@@ -272,7 +272,7 @@ func (t *Table) NoteWeeklyTitle(r *Report) {
 	}
 
 	if len(titles) > 0 {
-		r.Note(0, "the text above the headings (%s) is not read, and the shifts repeat every week, starting now; "+
+		r.Warn(0, "the text above the headings (%s) is not read, and the shifts repeat every week, starting now; "+
 			"to limit them to certain dates, %s", listSome(titles), t.adviseOnDates())
 	}
 }
@@ -304,7 +304,7 @@ func (t *Table) noteTotals(r *Report) {
 	}
 
 	for _, label := range labels {
-		r.Note(0, "the row %.60q is skipped as a total on %s", label, listLines(lines[label]))
+		r.Warn(0, "the row %.60q is skipped as a total on %s", label, listLines(lines[label]))
 	}
 }
 

@@ -164,7 +164,7 @@ func (t *Table) fillMerged(r *Report) error {
 
 			end := column + 1 + min(max(m.Across, 0), width-column-1)
 			if !inGrid[column] && slices.Contains(isLabel[column:end], true) && slices.Contains(inGrid[column:end], true) {
-				r.Note(line, "«%.60s» is merged across the row, and is not imported", textutil.Clean(cells[column]))
+				r.Warn(line, "«%.60s» is merged across the row, and is not imported", textutil.Clean(cells[column]))
 				continue
 			}
 

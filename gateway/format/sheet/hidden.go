@@ -100,7 +100,7 @@ func (t *Table) isLabel(column int) bool {
 	return t.fieldAt(column) != "" && (t.grid == nil || !slices.Contains(t.grid.columns, column))
 }
 
-// leavesOut reports whether the user's answers exclude a row, and records it for NoteHidden. In a list,
+// leavesOut reports whether the user's answers exclude a row, and records it for AskAboutHidden. In a list,
 // a struck-out cell excludes its whole row, because an empty status or role could grant access.
 func (t *Table) leavesOut(row Row) bool {
 	if !t.HasHiddenCells() || !slices.ContainsFunc(t.hiddenCauses(row), t.skips) {
@@ -111,17 +111,17 @@ func (t *Table) leavesOut(row Row) bool {
 	return true
 }
 
-// LeftOut returns the hidden and struck-out rows that Next and Rows have excluded.
-func (t *Table) LeftOut() []RowPosition { return t.leftOut }
+// ExcludedRows returns the hidden and struck-out rows that Next and Rows have excluded.
+func (t *Table) ExcludedRows() []RowPosition { return t.leftOut }
 
 func (t *Table) skips(c hiddenCause) bool {
 	return t.kind.Overrides.Answer(t.hiddenDoubt(c.doubt)) == skipOption
 }
 
-// NoteHidden asks about the hidden and struck-out cells among those that were imported, and repeats
+// AskAboutHidden asks about the hidden and struck-out cells among those that were imported, and repeats
 // the answered doubts for those that were left out. imported holds the RowPosition of each imported row from
 // Next or Rows.
-func (t *Table) NoteHidden(r *Report, imported []RowPosition) {
+func (t *Table) AskAboutHidden(r *Report, imported []RowPosition) {
 	if !t.HasHiddenCells() {
 		return
 	}

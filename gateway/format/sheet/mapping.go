@@ -196,7 +196,7 @@ func (m *Mapper) decide(c *mappedColumn, text string, guess Guess) *Value {
 
 	switch {
 	case name != "" && !valid: // a mistyped restriction must not fall back to the preselection
-		m.report.Note(m.row.Line, "«%.64s» is not a choice for «%s» in the column «%.60s», so that value is not mapped",
+		m.report.Warn(m.row.Line, "«%.64s» is not a choice for «%s» in the column «%.60s», so that value is not mapped",
 			name, text, c.Heading)
 	case guess.sure, guess.likely && !m.review:
 		v.Preset = guess.option

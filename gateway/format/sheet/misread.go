@@ -14,13 +14,13 @@ import (
 	"golang.org/x/text/encoding/charmap"
 )
 
-// Misreadings yields the table and some of its rows as an earlier import may have seen them, if it
+// WrongDecodings yields the table and some of its rows as an earlier import may have seen them, if it
 // decoded the file differently. Releases up to 0.15.0 guessed the encoding, and users can choose a
 // wrong one. The file may have been saved as UTF-8 since.
 //
 // A column whose heading is garbled is yielded both mapped and ignored, unless it holds one of the
 // required fields. Each variant is yielded once.
-func (t *Table) Misreadings(rows []RowPosition, required ...string) iter.Seq2[*Table, []RowPosition] {
+func (t *Table) WrongDecodings(rows []RowPosition, required ...string) iter.Seq2[*Table, []RowPosition] {
 	return func(yield func(*Table, []RowPosition) bool) {
 		texts := make([]string, len(rows))
 		for i, row := range rows {

@@ -46,12 +46,12 @@ type Warning struct {
 const (
 	maxRemarks    = 1000
 	maxRemarkSize = 2000   // bytes
-	maxSkipped    = 10_000 // skipped rows after which GiveUp fails
+	maxSkipped    = 10_000 // skipped rows after which CheckSkipLimit fails
 	skippedSuffix = "; skipped"
 )
 
-// Note adds a warning without counting the row as skipped.
-func (r *Report) Note(line int, format string, args ...any) {
+// Warn adds a warning without counting the row as skipped.
+func (r *Report) Warn(line int, format string, args ...any) {
 	if len(r.Remarks) == maxRemarks {
 		r.More++
 		return
@@ -62,20 +62,20 @@ func (r *Report) Note(line int, format string, args ...any) {
 // Skip counts a row as skipped and records the reason.
 func (r *Report) Skip(line int, format string, args ...any) {
 	r.Skipped++
-	r.Note(line, format+skippedSuffix, args...)
+	r.Warn(line, format+skippedSuffix, args...)
 }
 
-// GiveUp returns an error once so many rows were skipped that this must be the wrong kind of file.
-func (r *Report) GiveUp() error {
+// CheckSkipLimit returns an error once so many rows were skipped that this must be the wrong kind of file.
+func (r *Report) CheckSkipLimit() error {
 	if r.Skipped < maxSkipped {
 		return nil
 	}
-	return r.Nothing(fmt.Sprintf("more than %d of its rows can't be read", maxSkipped))
+	return r.NoRowsError(fmt.Sprintf("more than %d of its rows can't be read", maxSkipped))
 }
 
-// Nothing returns the error for a file without usable rows: text, followed by the first warning
+// NoRowsError returns the error for a file without usable rows: text, followed by the first warning
 // about a row.
-func (r *Report) Nothing(text string) error {
+func (r *Report) NoRowsError(text string) error {
 	for _, m := range r.Remarks {
 		if m.Line > 0 {
 			return fmt.Errorf("%s: line %d: %s", text, m.Line, strings.TrimSuffix(m.Text, skippedSuffix))

@@ -27,23 +27,23 @@ func (t *Table) Sample() (rows []Row, columns []SampledColumn) {
 		}
 
 		for _, row := range rows {
-			c.Cells = append(c.Cells, c.In(row))
+			c.Cells = append(c.Cells, c.TextIn(row))
 		}
 		columns = append(columns, c)
 	}
 	return rows, columns
 }
 
-// In returns the column's text in a row, or "" for a filler such as "n/a".
-func (c SampledColumn) In(row Row) string {
+// TextIn returns the column's text in a row, or "" for a filler such as "n/a".
+func (c SampledColumn) TextIn(row Row) string {
 	if text := row.textAt(c.index); !isFiller(text) {
 		return text
 	}
 	return ""
 }
 
-// Mostly reports whether the column has values, and at least half of them fit.
-func (c SampledColumn) Mostly(fits func(cell string) bool) bool {
+// MostlyMatches reports whether the column has values, and at least half of them fit.
+func (c SampledColumn) MostlyMatches(fits func(cell string) bool) bool {
 	var filled, fitting int
 	for _, cell := range c.Cells {
 		if cell == "" {
@@ -60,7 +60,7 @@ func (c SampledColumn) Mostly(fits func(cell string) bool) bool {
 // IsProse reports whether the column mostly holds distinct sentences, and is not headed as notes.
 func (c SampledColumn) IsProse() bool {
 	seen := map[string]bool{}
-	return !noteWords.HasWord(c.Heading) && c.Mostly(func(cell string) bool {
+	return !noteWords.HasWord(c.Heading) && c.MostlyMatches(func(cell string) bool {
 		repeated := seen[cell]
 		seen[cell] = true
 		return !repeated && isSentence(cell)

@@ -203,15 +203,15 @@ func (t *Table) Report() Report {
 	for _, q := range t.questions {
 		for _, h := range q.Headings {
 			if q.Field == GroupField {
-				r.Note(0, "the column «%.60s» (%s) is ignored; if it restricts access, map it to %q", h, r.Examples[h], q.Field)
+				r.Warn(0, "the column «%.60s» (%s) is ignored; if it restricts access, map it to %q", h, r.Examples[h], q.Field)
 			} else {
-				r.Note(0, "the column «%.60s» is ignored, but may hold the field %q; if so, map it", h, q.Field)
+				r.Warn(0, "the column «%.60s» is ignored, but may hold the field %q; if so, map it", h, q.Field)
 			}
 		}
 	}
 
 	if err := t.CheckHeadings(); err != nil {
-		r.Note(0, "%s", err)
+		r.Warn(0, "%s", err)
 	}
 
 	t.choice.note(&r, t.kind)

@@ -15,12 +15,12 @@ var (
 	sumWords      = NewVocabulary("all overall altogether combined alle insgesamt zusammen tous toutes todos todas")
 )
 
-// NamesTotal reports whether a heading or a row's label has a word such as "Total".
-func NamesTotal(label string) bool { return len(label) <= maxLabel && totalWords.HasWord(label) }
+// IsTotalLabel reports whether a heading or a row's label has a word such as "Total".
+func IsTotalLabel(label string) bool { return len(label) <= maxLabel && totalWords.HasWord(label) }
 
-// namesAnyTotal is like NamesTotal, but also accepts "Subtotal".
+// namesAnyTotal is like IsTotalLabel, but also accepts "Subtotal".
 func namesAnyTotal(label string) bool {
-	return NamesTotal(label) || (len(label) <= maxLabel && subtotalWords.HasWord(label))
+	return IsTotalLabel(label) || (len(label) <= maxLabel && subtotalWords.HasWord(label))
 }
 
 // SuggestsSum reports whether a row's label may stand for a sum, as "All enquiries" does.

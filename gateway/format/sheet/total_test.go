@@ -6,8 +6,8 @@ import "testing"
 
 func TestNamesTotal(t *testing.T) {
 	for label, want := range map[string][2]bool{"Day total": {true, true}, "Subtotal": {false, true}, "Maps": {}} {
-		if got := [2]bool{NamesTotal(label), namesAnyTotal(label)}; got != want {
-			t.Errorf("%q: got %v from NamesTotal and namesAnyTotal, want %v", label, got, want)
+		if got := [2]bool{IsTotalLabel(label), namesAnyTotal(label)}; got != want {
+			t.Errorf("%q: got %v from IsTotalLabel and namesAnyTotal, want %v", label, got, want)
 		}
 	}
 }

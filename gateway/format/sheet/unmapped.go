@@ -21,8 +21,8 @@ func (r *Report) NeedsColumnReview(overrides Overrides) bool {
 	return len(r.Undecided) > 0 || slices.ContainsFunc(r.UnmappedColumns(overrides), unknown)
 }
 
-// MayHold returns the field that an ignored column may hold, or "".
-func (r *Report) MayHold(heading string) string {
+// LikelyField returns the field that an ignored column may hold, or "".
+func (r *Report) LikelyField(heading string) string {
 	for _, q := range r.Undecided {
 		if slices.Contains(q.Headings, heading) {
 			return q.Field

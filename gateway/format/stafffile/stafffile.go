@@ -139,7 +139,7 @@ func Read(r io.Reader, o Options) (*Table, error) {
 
 	warnedOfDefault := false
 	t := &Table{Report: rows.Report()}
-	rows.NoteDiscarded(&t.Report, "role", "blocked", "active", "status", "expires", "label", "unit", sheet.GroupField)
+	rows.WarnOfDiscarded(&t.Report, "role", "blocked", "active", "status", "expires", "label", "unit", sheet.GroupField)
 	if !rows.Has("name", "last", "email", "account") {
 		t.MissingField = "name"
 		return t, rows.Missing("email", "no name or email column was found")
@@ -151,7 +151,7 @@ func Read(r io.Reader, o Options) (*Table, error) {
 	var imported []sheet.RowPosition
 	m.Mapper = sheet.NewMapper(&t.Report, o.Overrides, o.Review)
 	for row, ok := rows.Next(); ok; row, ok = rows.Next() {
-		if err := t.GiveUp(); err != nil {
+		if err := t.CheckSkipLimit(); err != nil {
 			return t, err
 		}
 
@@ -169,12 +169,12 @@ func Read(r io.Reader, o Options) (*Table, error) {
 			t.Skip(row.Line, "%s", err)
 		case added[key] != nil: // a duplicate row
 			if first := added[key]; first.Role != p.Role || !slices.Equal(first.Departments, p.Departments) {
-				t.Note(row.Line, "%s is listed again with another role or department; only the first row applies", p.Name)
+				t.Warn(row.Line, "%s is listed again with another role or department; only the first row applies", p.Name)
 			}
 		case taken[key]:
 			t.Known++
 			if s := existing[key]; s != nil && s.Disabled {
-				t.Note(row.Line, "%s already has a disabled account, which stays disabled", p.Name)
+				t.Warn(row.Line, "%s already has a disabled account, which stays disabled", p.Name)
 			}
 		case len(t.People) == maxPeople:
 			return t, fmt.Errorf("there are more than %d people in the file; split it", maxPeople)
@@ -192,18 +192,18 @@ func Read(r io.Reader, o Options) (*Table, error) {
 			t.People = append(t.People, p)
 			imported = append(imported, row.Position)
 			if cell := row.Text("departments"); cell != "" && len(p.Departments) == 0 {
-				t.Note(row.Line, "%s was not added to a department: «%.60s» does not exist", p.Name, textutil.Clean(cell))
+				t.Warn(row.Line, "%s was not added to a department: «%.60s» does not exist", p.Name, textutil.Clean(cell))
 			} else if !warnedOfDefault && m.joinsUnnamedDepartment(row) {
 				warnedOfDefault = true
-				t.Note(row.Line, "%s is listed under «%.60s», but everyone joins the desk's only department; "+
+				t.Warn(row.Line, "%s is listed under «%.60s», but everyone joins the desk's only department; "+
 					"to keep them apart, create the other departments before you import", p.Name, textutil.Clean(cell))
 			}
 		}
 	}
 
-	rows.NoteHidden(&t.Report, imported)
+	rows.AskAboutHidden(&t.Report, imported)
 	if len(t.People)+t.Known == 0 && (!o.Review || len(t.Values) == 0) {
-		return t, t.Nothing("the file has no people to import")
+		return t, t.NoRowsError("the file has no people to import")
 	}
 	return t, nil
 }
@@ -213,7 +213,7 @@ func Read(r io.Reader, o Options) (*Table, error) {
 func (t *Table) noteRemainingAccess(row sheet.Row, stored *desk.Staff, denied error) {
 	inactive := denied != nil && !errors.Is(denied, errUnmapped)
 	if inactive && stored != nil && !stored.Disabled {
-		t.Note(row.Line, "%s is not active staff in the file, but still has access; an import disables no accounts, "+
+		t.Warn(row.Line, "%s is not active staff in the file, but still has access; an import disables no accounts, "+
 			"so use the Staff page or refdesk staff disable %s", stored.Name, stored.Account)
 	}
 }

@@ -92,7 +92,7 @@ type EntityKind uint8
 
 // The kinds of entity.
 const (
-	Elsewhere EntityKind = iota // a foreign JID
+	ForeignEntity EntityKind = iota // a foreign JID
 	ServerEntity
 	AccountEntity // Account is set
 	ChatDomain    // the chat domain itself

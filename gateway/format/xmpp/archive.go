@@ -56,9 +56,9 @@ func (p *ArchivePage) Add(seq uint64, at desk.Time, msg *element.Element) bool {
 // Empty reports whether the page has no message.
 func (p *ArchivePage) Empty() bool { return len(p.messages) == 0 }
 
-// Answer runs a query (XEP-0313 §4.2). The caller sends each result in a message, followed by fin
+// RunQuery runs a query (XEP-0313 §4.2). The caller sends each result in a message, followed by fin
 // in the IQ result.
-func (a Archive) Answer(q ArchiveQuery) (results []*element.Element, fin *element.Element, stanzaErr *StanzaError) {
+func (a Archive) RunQuery(q ArchiveQuery) (results []*element.Element, fin *element.Element, stanzaErr *StanzaError) {
 	page, stanzaErr := a.find(q)
 	if stanzaErr != nil {
 		return nil, nil, stanzaErr
@@ -155,9 +155,9 @@ func (a Archive) findByIDs(f desk.ArchiveFilter, ids []string) (page ArchivePage
 	return page, nil
 }
 
-// Ends returns the archive's <metadata/>, which identifies its first and last message (XEP-0313
+// Metadata returns the archive's <metadata/>, which identifies its first and last message (XEP-0313
 // §5.1).
-func (a Archive) Ends() (*element.Element, *StanzaError) {
+func (a Archive) Metadata() (*element.Element, *StanzaError) {
 	ends := element.New(NSArchive, "metadata")
 	for _, name := range []string{"start", "end"} {
 		page, stanzaErr := a.Read(desk.ArchiveFilter{Back: name == "end", Limit: 1})
@@ -165,7 +165,7 @@ func (a Archive) Ends() (*element.Element, *StanzaError) {
 			return nil, stanzaErr
 		}
 		for _, x := range page.messages {
-			ends.Add(element.New(NSArchive, name).Set("id", a.IDs.ID(x.seq)).Set("timestamp", Stamp(x.at.Std())))
+			ends.Add(element.New(NSArchive, name).Set("id", a.IDs.ID(x.seq)).Set("timestamp", FormatTimestamp(x.at.Std())))
 		}
 	}
 

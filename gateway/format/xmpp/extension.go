@@ -15,15 +15,15 @@ import (
 // stampLayout is the time format of XEP-0082, in UTC with milliseconds.
 const stampLayout = "2006-01-02T15:04:05.000Z"
 
-// Stamp formats a time as in XEP-0082.
-func Stamp(t time.Time) string { return t.UTC().Format(stampLayout) }
+// FormatTimestamp formats a time as in XEP-0082.
+func FormatTimestamp(t time.Time) string { return t.UTC().Format(stampLayout) }
 
 // Delay returns a <delay/> with the original send time t (XEP-0203). from is the JID that delayed
 // the stanza, or "".
 func Delay(t time.Time, from string) *element.Element {
 	// mellium trims trailing zeros, but a stamp without a fraction stands for a whole second here
 	// (see ReadDelay), so keep all three digits.
-	return Marshal(delay.Delay{From: trustedJID(from), Time: t}).Set("stamp", Stamp(t))
+	return Marshal(delay.Delay{From: trustedJID(from), Time: t}).Set("stamp", FormatTimestamp(t))
 }
 
 // ReadDelay returns a stanza's delay stamp, which clients add when they resend. A stamp without a
@@ -41,11 +41,13 @@ func ReadDelay(el *element.Element) (t time.Time, ok bool) {
 // WantsReceipt reports whether a message asks for a receipt (XEP-0184).
 func WantsReceipt(message *element.Element) bool { return message.Child(NSReceipts, "request") != nil }
 
-// Received returns the receipt for the message with the given id.
-func Received(id string) *element.Element { return element.New(NSReceipts, "received").Set("id", id) }
+// Receipt returns the receipt for the message with the given id.
+func Receipt(id string) *element.Element { return element.New(NSReceipts, "received").Set("id", id) }
 
-// Displayed returns the displayed marker for a message ID (XEP-0333).
-func Displayed(id string) *element.Element { return element.New(NSMarkers, "displayed").Set("id", id) }
+// DisplayedMarker returns the displayed marker for a message ID (XEP-0333).
+func DisplayedMarker(id string) *element.Element {
+	return element.New(NSMarkers, "displayed").Set("id", id)
+}
 
 // Carbon wraps message as a "sent" or "received" carbon (XEP-0280 §7, XEP-0297), from the account's
 // bare JID to a full JID. It does not copy message.

@@ -39,9 +39,9 @@ func (l *Lookahead) Take(el *element.Element) {
 	}
 }
 
-// Follows reports whether a matching stanza is queued, waiting for one until timer fires or ctx
+// HasQueued reports whether a matching stanza is queued, waiting for one until timer fires or ctx
 // ends.
-func (l *Lookahead) Follows(ctx context.Context, timer <-chan time.Time, match func(*element.Element) bool) bool {
+func (l *Lookahead) HasQueued(ctx context.Context, timer <-chan time.Time, match func(*element.Element) bool) bool {
 	for {
 		found, arrived := l.find(match)
 		if found {

@@ -63,9 +63,9 @@ func Result(iq, payload *element.Element) *element.Element {
 	return newStanza("iq", ResultType, iq.Attr("to"), iq.Attr("from"), iq.Attr("id")).Add(payload)
 }
 
-// Answer returns the response to an IQ: an error if stanzaErr is set, otherwise a result with
+// IQResponse returns the response to an IQ: an error if stanzaErr is set, otherwise a result with
 // payload.
-func Answer(iq, payload *element.Element, stanzaErr *StanzaError) *element.Element {
+func IQResponse(iq, payload *element.Element, stanzaErr *StanzaError) *element.Element {
 	if stanzaErr != nil {
 		return ErrorReply(iq, stanzaErr)
 	}
@@ -88,8 +88,8 @@ func IsRequest(el *element.Element) bool {
 	return el.Is(NSClient, "iq") && (kind == Get || kind == Set)
 }
 
-// IsAnswer reports whether el is an IQ of type result or error.
-func IsAnswer(el *element.Element) bool {
+// IsIQResponse reports whether el is an IQ of type result or error.
+func IsIQResponse(el *element.Element) bool {
 	kind := el.Attr("type")
 	return el.Is(NSClient, "iq") && (kind == ResultType || kind == TypeError)
 }
@@ -100,7 +100,7 @@ func Body(message *element.Element) string { return message.ChildText(NSClient, 
 // CheckIQ validates the structure of an IQ (RFC 6120 §8.2.3).
 func CheckIQ(iq *element.Element) *StanzaError {
 	switch {
-	case !IsRequest(iq) && !IsAnswer(iq):
+	case !IsRequest(iq) && !IsIQResponse(iq):
 		return &StanzaError{Condition: stanza.BadRequest, Text: "an iq needs a type"}
 	case iq.Attr("id") == "":
 		return &StanzaError{Condition: stanza.BadRequest, Text: "an iq needs an id"}

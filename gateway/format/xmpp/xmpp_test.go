@@ -110,7 +110,7 @@ func TestTargets(t *testing.T) {
 		"c9007199254740992@chat.desk.example": {Kind: DepartmentEntity, Department: "c9007199254740992"},
 		"reference@chat.desk.example":         {Kind: DepartmentEntity, Department: "reference"},
 		"reference@rooms.desk.example":        {Kind: RoomsEntity},
-		"ana@example.org":                     {Kind: Elsewhere},
+		"ana@example.org":                     {Kind: ForeignEntity},
 	} {
 		j, err := ParseJID(address)
 		if err != nil {

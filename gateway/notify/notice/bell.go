@@ -32,8 +32,8 @@ func (in *Inbox) text(e desk.Event) string {
 	return text
 }
 
-// MattersInBell is like Matters, for the bell.
-func (in *Inbox) MattersInBell(e desk.Event, now desk.Time) bool {
+// IsRelevantInBell is like IsRelevant, for the bell.
+func (in *Inbox) IsRelevantInBell(e desk.Event, now desk.Time) bool {
 	return in.isReported(e, now) && !in.isSideEffect(e) && !in.mentionsMe(e)
 }
 
@@ -43,7 +43,7 @@ func (in *Inbox) Recalled(seqs []uint64) (events []desk.Event) {
 	assigned := map[uint64]bool{}
 	for _, seq := range slices.Backward(slices.Sorted(slices.Values(seqs))) {
 		e := in.r.OwnEvent(seq)
-		if e == nil || e.Kind == desk.DirectMessageSent || WaitsForAccount(in.me, *e) {
+		if e == nil || e.Kind == desk.DirectMessageSent || IsKeptWhileAway(in.me, *e) {
 			continue
 		}
 
@@ -59,9 +59,9 @@ func (in *Inbox) Recalled(seqs []uint64) (events []desk.Event) {
 	return sortedBySeq(events)
 }
 
-// MayOutdate reports whether an event may replace or reverse what the bell of the account me says about
+// MaySupersede reports whether an event may replace or reverse what the bell of the account me says about
 // a colleague's action. It does not read the store.
-func MayOutdate(me string, e desk.Event) bool {
+func MaySupersede(me string, e desk.Event) bool {
 	switch e.Kind {
 	case desk.TicketChanged:
 		return e.Value != desk.ValueSeen && e.Value != desk.ValueTags
@@ -76,7 +76,7 @@ func (in *Inbox) isReported(e desk.Event, now desk.Time) bool {
 	if console.ColleagueText(in.r, in.me, e) != "" {
 		return !in.isUndoneMerge(e)
 	}
-	return in.Matters(e, now)
+	return in.IsRelevant(e, now)
 }
 
 // onlyInBell reports whether XMPP clients are not told of an event, so that their acknowledgements
@@ -112,14 +112,14 @@ func (in *Inbox) mentionsMe(e desk.Event) bool {
 	if err != nil || note.Kind != desk.EntryNote || note.Email != "" {
 		return false
 	}
-	return mention.Names(in.r, note.Text, in.me)
+	return mention.Mentions(in.r, note.Text, in.me)
 }
 
 // isSideEffect reports whether the bell describes the action that caused e by another of its events.
 func (in *Inbox) isSideEffect(e desk.Event) bool {
 	if isSystemEntry(e) { // the account may have both tickets of an unmerge
 		return slices.ContainsFunc(in.sameAction(e), func(main desk.Event) bool {
-			return isChange(main, desk.ValueUnmerged) && WaitsForAccount(in.me, main)
+			return isChange(main, desk.ValueUnmerged) && IsKeptWhileAway(in.me, main)
 		})
 	}
 
@@ -129,7 +129,7 @@ func (in *Inbox) isSideEffect(e desk.Event) bool {
 	}
 
 	return slices.ContainsFunc(in.sameAction(e), func(main desk.Event) bool {
-		if !in.accompanies(e, main) || in.pageOf(main.Ticket) != in.pageOf(e.Ticket) || !WaitsForAccount(in.me, main) {
+		if !in.accompanies(e, main) || in.pageOf(main.Ticket) != in.pageOf(e.Ticket) || !IsKeptWhileAway(in.me, main) {
 			return false
 		}
 		if isColleagueEntry(e) { // it must not turn up as news when a later hand-over replaces this one

@@ -56,8 +56,8 @@ func (in *Inbox) readUpTo(scope desk.ReadScope) uint64 {
 	return max(in.since, in.delivered, in.markedUpTo(scope))
 }
 
-// Marked reports whether a notification or a DirectMessageSent event was read on the staff pages.
-func (in *Inbox) Marked(e desk.Event) bool {
+// IsMarkedRead reports whether a notification or a DirectMessageSent event was read on the staff pages.
+func (in *Inbox) IsMarkedRead(e desk.Event) bool {
 	return e.Seq <= in.markedUpTo(scopeOf(e)) || in.readInTicket(e)
 }
 
@@ -109,7 +109,7 @@ func scopeOf(e desk.Event) desk.ReadScope {
 // of the account's events in that range. The result depends on no other records, so it can be cached.
 func (in *Inbox) Events(after uint64) (events []desk.Event) {
 	for e := range in.r.OwnEvents(after) {
-		if WaitsForAccount(in.me, *e) {
+		if IsKeptWhileAway(in.me, *e) {
 			events = append(events, *e)
 		}
 	}
@@ -119,7 +119,7 @@ func (in *Inbox) Events(after uint64) (events []desk.Event) {
 // Recent returns the bell's contents, oldest first: everything unread, and up to maxRead each of read
 // messages and read notifications. events is the result of Events.
 func (in *Inbox) Recent(events []desk.Event, now desk.Time, maxRead int) []desk.Event {
-	found := in.current(events, now, maxRead, in.MattersInBell)
+	found := in.current(events, now, maxRead, in.IsRelevantInBell)
 
 	read := 0
 	edits := DirectEdits(in.r, "", 0)
@@ -145,13 +145,13 @@ func (in *Inbox) Recent(events []desk.Event, now desk.Time, maxRead int) []desk.
 func (in *Inbox) Undelivered(acked uint64, now desk.Time) []desk.Event {
 	delivered := max(in.delivered, acked)
 	events := in.Events(max(delivered, in.marker(desk.ReadScope{})))
-	found := slices.DeleteFunc(in.current(events, now, math.MaxInt, in.Matters), in.Marked)
+	found := slices.DeleteFunc(in.current(events, now, math.MaxInt, in.IsRelevant), in.IsMarkedRead)
 
 	for m := range in.r.DirectMessages("", math.MaxUint64) {
 		if m.Seq <= delivered {
 			break
 		}
-		if e := eventOf(m); m.To == in.me && (!in.Marked(e) || in.needsXMPP(m)) {
+		if e := eventOf(m); m.To == in.me && (!in.IsMarkedRead(e) || in.needsXMPP(m)) {
 			found = append(found, e)
 		}
 	}

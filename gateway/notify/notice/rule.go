@@ -9,11 +9,11 @@ import (
 	"refdesk/gateway/console"
 )
 
-// WaitsForAccount reports whether an event is a notification that waits for the account me while they are away.
+// IsKeptWhileAway reports whether an event is a notification that waits for the account me while they are away.
 // That is every event that names them, except the commentary on a running chat and what the desk
 // repeats by itself. It does not read the store. Direct messages outlast their events, and are
 // listed from their own records.
-func WaitsForAccount(me string, e desk.Event) bool {
+func IsKeptWhileAway(me string, e desk.Event) bool {
 	if !slices.Contains(e.Audience.Staff, me) || !console.MayHaveEventText(me, e) {
 		return false
 	}
@@ -39,9 +39,9 @@ func WaitsForAccount(me string, e desk.Event) bool {
 	return e.Chat == 0 || e.Ticket != 0
 }
 
-// Matters reports whether a notification that has waited is still true at now, and the account may
+// IsRelevant reports whether a notification that has waited is still true at now, and the account may
 // still read it.
-func (in *Inbox) Matters(e desk.Event, now desk.Time) bool {
+func (in *Inbox) IsRelevant(e desk.Event, now desk.Time) bool {
 	current := true
 	switch {
 	case e.Ticket != 0:

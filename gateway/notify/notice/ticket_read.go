@@ -37,7 +37,7 @@ func (in *Inbox) TicketMarkers(t *desk.Ticket, seen uint64) (commands []*desk.Mo
 		if entry.By == "" || entry.By == in.me {
 			continue
 		}
-		if e := in.r.OwnEvent(entry.Seq); e != nil && WaitsForAccount(in.me, *e) {
+		if e := in.r.OwnEvent(entry.Seq); e != nil && IsKeptWhileAway(in.me, *e) {
 			markIfUnread(*e)
 		}
 	}

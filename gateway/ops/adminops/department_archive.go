@@ -46,7 +46,7 @@ func (m Manager) ArchiveDepartment(ctx context.Context, name string) (string, er
 		if !r.AcceptsQuestions(d.ID) {
 			intake = "Email and texts still become tickets until you remove its mail account and SMS number. "
 		}
-		return strings.TrimSpace(d.Name + " is archived. " + intake + wording.Departure(r.DepartmentDeparture(d))), nil
+		return strings.TrimSpace(d.Name + " is archived. " + intake + wording.DepartureImpact(r.DepartmentDeparture(d))), nil
 	})
 }
 

@@ -132,8 +132,8 @@ func (p ErasurePreview) UnshownMentions() (text string) {
 	return strings.TrimSpace(text)
 }
 
-// KeptItem is something that an erasure keeps, although it may concern the person.
-type KeptItem struct {
+// ErasureKeptItem is something that an erasure keeps, although it may concern the person.
+type ErasureKeptItem struct {
 	Text string
 	Path string // of its staff page
 }
@@ -143,7 +143,7 @@ type KeptItem struct {
 // is in the Raft log, which also holds refused commands and overwritten values.
 func (m Manager) ReviewErasure(
 	ctx context.Context, e Erasure, logContains func(context.Context, ...string) (bool, error),
-) (p ErasurePreview, kept []KeptItem, err error) {
+) (p ErasurePreview, kept []ErasureKeptItem, err error) {
 	x, err := m.erasureCommand(ctx, e)
 	if err != nil {
 		return p, nil, err
@@ -181,31 +181,31 @@ func inheritedWarning(tickets []uint64) string {
 		strings.Join(names, ", ") + "."
 }
 
-func keptItems(review desk.ErasureReview) (kept []KeptItem) {
+func keptItems(review desk.ErasureReview) (kept []ErasureKeptItem) {
 	for _, m := range review.NearMatches {
 		what := "name"
 		if strings.ContainsAny(m.Name, "0123456789") {
 			what = "number"
 		}
-		kept = append(kept, KeptItem{
+		kept = append(kept, ErasureKeptItem{
 			Text: fmt.Sprintf("Similar %s: %s, in %s %d", what, m.Name, m.Kind, m.Number),
 			Path: fmt.Sprintf("/%ss/%d", m.Kind, m.Number),
 		})
 	}
 	for _, number := range review.Tickets {
-		kept = append(kept, KeptItem{
+		kept = append(kept, ErasureKeptItem{
 			Text: fmt.Sprintf("Created from their chat, but with another email address: ticket %d", number),
 			Path: fmt.Sprintf("/tickets/%d", number),
 		})
 	}
 	for _, number := range review.Chats {
-		kept = append(kept, KeptItem{
+		kept = append(kept, ErasureKeptItem{
 			Text: fmt.Sprintf("Their ticket was created from it, but for another email address: chat %d", number),
 			Path: fmt.Sprintf("/chats/%d", number),
 		})
 	}
 	for _, number := range review.Derived {
-		kept = append(kept, KeptItem{
+		kept = append(kept, ErasureKeptItem{
 			Text: fmt.Sprintf("Split from their ticket, or began as a reply to it: ticket %d", number),
 			Path: fmt.Sprintf("/tickets/%d", number),
 		})
@@ -215,10 +215,10 @@ func keptItems(review desk.ErasureReview) (kept []KeptItem) {
 		if e.Forward != 0 {
 			path = fmt.Sprintf("/tickets/%d", e.Forward)
 		}
-		kept = append(kept, KeptItem{Text: "Written after a merge, so it may be about either patron: " + wording.JointEntry(e), Path: path})
+		kept = append(kept, ErasureKeptItem{Text: "Written after a merge, so it may be about either patron: " + wording.MergedPatronsEntry(e), Path: path})
 	}
 	for _, f := range review.Files {
-		kept = append(kept, KeptItem{
+		kept = append(kept, ErasureKeptItem{
 			Text: fmt.Sprintf("Sent by someone else: %s, in ticket %d", f.Name, f.Entry.Ticket),
 			Path: entryPath(f.Entry),
 		})
@@ -227,21 +227,21 @@ func keptItems(review desk.ErasureReview) (kept []KeptItem) {
 }
 
 // keptLibraryItems lists the library's own records among those that an erasure keeps.
-func keptLibraryItems(review desk.ErasureReview) (kept []KeptItem) {
+func keptLibraryItems(review desk.ErasureReview) (kept []ErasureKeptItem) {
 	for _, slug := range review.FAQs {
-		kept = append(kept, KeptItem{Text: "Mentions them: FAQ " + slug, Path: "/faqs/" + slug})
+		kept = append(kept, ErasureKeptItem{Text: "Mentions them: FAQ " + slug, Path: "/faqs/" + slug})
 	}
 	for _, name := range review.SharedReplies {
-		kept = append(kept, KeptItem{Text: "Mentions them: saved reply " + name, Path: "/replies"})
+		kept = append(kept, ErasureKeptItem{Text: "Mentions them: saved reply " + name, Path: "/replies"})
 	}
 	for _, account := range review.ReplyOwners {
-		kept = append(kept, KeptItem{Text: "Mentions them: a personal saved reply of " + account, Path: "/people/" + account})
+		kept = append(kept, ErasureKeptItem{Text: "Mentions them: a personal saved reply of " + account, Path: "/people/" + account})
 	}
 	for _, id := range review.Departments {
-		kept = append(kept, KeptItem{Text: "Mentions them: a notice or text of department " + id, Path: "/departments/" + id})
+		kept = append(kept, ErasureKeptItem{Text: "Mentions them: a notice or text of department " + id, Path: "/departments/" + id})
 	}
 	for _, a := range review.Audit {
-		kept = append(kept, KeptItem{Text: fmt.Sprintf("May name them, but can't be changed: audit log entry %d (%s)", a.N, a.Of), Path: "/audit"})
+		kept = append(kept, ErasureKeptItem{Text: fmt.Sprintf("May name them, but can't be changed: audit log entry %d (%s)", a.N, a.Of), Path: "/audit"})
 	}
 	return kept
 }

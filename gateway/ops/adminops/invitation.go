@@ -15,7 +15,7 @@ import (
 // ResetTTL is the lifetime of a password reset link.
 const ResetTTL = 2 * time.Hour
 
-// Invitation is a one-time sign-in link and the status of its email. Unless OnItsWay is true, the
+// Invitation is a one-time sign-in link and the status of its email. Unless IsQueued is true, the
 // admin has to pass the link on.
 type Invitation struct {
 	Link    string
@@ -25,8 +25,8 @@ type Invitation struct {
 	Warning string `json:",omitempty"`        // about a change of address that came with the invitation
 }
 
-// OnItsWay reports whether the email was queued and no delivery problem is known.
-func (inv Invitation) OnItsWay() bool { return inv.Sent != "" && inv.Problem == "" }
+// IsQueued reports whether the email was queued and no delivery problem is known.
+func (inv Invitation) IsQueued() bool { return inv.Sent != "" && inv.Problem == "" }
 
 // Invite creates a one-time link for a first sign-in or a password reset, and revokes earlier
 // links. If sendEmail is set, it emails the link when possible. If queuing the email fails, it

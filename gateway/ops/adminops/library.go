@@ -134,15 +134,15 @@ func listHoldings(h desk.LibraryDataCounts) string {
 	return wording.List(parts)
 }
 
-// Unowned describes the records that belong to no library, or returns "" if there are none. It is
+// DescribeUnowned describes the records that belong to no library, or returns "" if there are none. It is
 // used to ask who owns them when a second library is added.
-func (m Manager) Unowned(ctx context.Context) (string, error) {
+func (m Manager) DescribeUnowned(ctx context.Context) (string, error) {
 	h, err := read(ctx, m, desk.Reader.LibraryDataCounts, "")
 	return listHoldings(h), err
 }
 
-// Adopt assigns all unowned records to a library and returns a summary for the user.
-func (m Manager) Adopt(ctx context.Context, id string) (summary string, err error) {
+// AssignUnowned assigns all unowned records to a library and returns a summary for the user.
+func (m Manager) AssignUnowned(ctx context.Context, id string) (summary string, err error) {
 	l, err := m.library(ctx, id)
 	if err != nil {
 		return "", err

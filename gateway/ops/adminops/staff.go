@@ -132,7 +132,7 @@ func (m Manager) DisableEffects(ctx context.Context, account string) (string, er
 }
 
 func (m Manager) staffEffects(ctx context.Context, next *desk.Staff) (string, error) {
-	return desk.Get(ctx, m.Store, m.Actor, func(r desk.Reader) string { return wording.Departure(r.StaffDeparture(next)) })
+	return desk.Get(ctx, m.Store, m.Actor, func(r desk.Reader) string { return wording.DepartureImpact(r.StaffDeparture(next)) })
 }
 
 // fillStaff normalises input into p and performs the validation that the desk doesn't. An unchanged
@@ -182,9 +182,9 @@ func LacksDepartment(p *desk.Staff) bool {
 	return !p.Disabled && p.Role >= desk.RoleTrainee && p.Role < desk.RoleAdmin && len(p.Departments) == 0
 }
 
-// PlaceStaff adds every staff member for whom LacksDepartment is true to department, and returns
+// AddStaffWithoutDepartment adds every staff member for whom LacksDepartment is true to department, and returns
 // their number.
-func (m Manager) PlaceStaff(ctx context.Context, department string) (n int, err error) {
+func (m Manager) AddStaffWithoutDepartment(ctx context.Context, department string) (n int, err error) {
 	people, err := desk.Get(ctx, m.Store, m.Actor, desk.Reader.StaffList)
 	if err != nil {
 		return 0, err
@@ -205,9 +205,9 @@ func (m Manager) PlaceStaff(ctx context.Context, department string) (n int, err 
 	return n, nil
 }
 
-// ConnectStaff links a staff member to a JID on the library's own XMPP server. Empty input means
+// LinkStaffJID links a staff member to a JID on the library's own XMPP server. Empty input means
 // account@domain.
-func (m Manager) ConnectStaff(ctx context.Context, p *desk.Staff, domain, input string) (address string, err error) {
+func (m Manager) LinkStaffJID(ctx context.Context, p *desk.Staff, domain, input string) (address string, err error) {
 	x := &desk.SetStaffAddress{Account: p.Account}
 	defaultJID := p.Account + "@" + domain
 	msgs := errorMessages{
@@ -226,9 +226,9 @@ func (m Manager) ConnectStaff(ctx context.Context, p *desk.Staff, domain, input 
 	return address, m.commit(ctx, x, msgs)
 }
 
-// DisconnectStaff records that account@domain on the library's own XMPP server does not belong to
+// UnlinkStaffJID records that account@domain on the library's own XMPP server does not belong to
 // p.
-func (m Manager) DisconnectStaff(ctx context.Context, p *desk.Staff) error {
+func (m Manager) UnlinkStaffJID(ctx context.Context, p *desk.Staff) error {
 	return m.commit(ctx, &desk.SetStaffAddress{Account: p.Account, Refuse: true}, nil)
 }
 

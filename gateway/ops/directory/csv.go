@@ -118,12 +118,12 @@ func Read(r io.Reader, overrides sheet.Overrides) (*Table, error) {
 		return out, t.Missing(emailColumn, "no email, phone or library card column was found")
 	}
 
-	t.NoteDiscarded(&out.Report, preferredColumn)
+	t.WarnOfDiscarded(&out.Report, preferredColumn)
 
 	var imported []sheet.RowPosition
 	for row, ok := t.Next(); ok; row, ok = t.Next() {
 		if out.Skipped == desk.MaxPatrons {
-			return out, out.Nothing(fmt.Sprintf("%d rows can't be read", out.Skipped))
+			return out, out.NoRowsError(fmt.Sprintf("%d rows can't be read", out.Skipped))
 		}
 		if !row.Whole {
 			out.Skip(row.Line, "%s", row.Defect())
@@ -137,7 +137,7 @@ func Read(r io.Reader, overrides sheet.Overrides) (*Table, error) {
 			imported = append(imported, row.Position)
 		}
 	}
-	t.NoteHidden(&out.Report, imported)
+	t.AskAboutHidden(&out.Report, imported)
 
 	for i := range out.People {
 		if p := &out.People[i]; p.ID == "" || p.ID == p.OtherID {
@@ -147,7 +147,7 @@ func Read(r io.Reader, overrides sheet.Overrides) (*Table, error) {
 	}
 
 	if len(out.People) == 0 {
-		return out, out.Nothing("the file has no people to import")
+		return out, out.NoRowsError("the file has no people to import")
 	}
 	return out, nil
 }
@@ -232,7 +232,7 @@ func (t *Table) readEmail(row sheet.Row) string {
 			return address
 		}
 		if cell != "" && !missingValues.Has(cell) {
-			t.Note(row.Line, "«%.60s» is not a valid email address and was ignored", cell)
+			t.Warn(row.Line, "«%.60s» is not a valid email address and was ignored", cell)
 		}
 	}
 	return ""
@@ -258,7 +258,7 @@ func (t *Table) readNumber(row sheet.Row, field string) string {
 		switch {
 		case cell == "", missingValues.Has(cell):
 		case sheet.IsScientific(cell):
-			t.Note(row.Line, "«%.60s» was rounded by a spreadsheet and was ignored; format the column as text and export it again", cell)
+			t.Warn(row.Line, "«%.60s» was rounded by a spreadsheet and was ignored; format the column as text and export it again", cell)
 		case isDecimal && strings.Trim(digits, "0123456789") == "":
 			return digits
 		default:

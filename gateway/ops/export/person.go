@@ -100,7 +100,7 @@ func (x Exporter) writeReview(
 	names, err = desk.Read(ctx, x.Store, actor, func(rd desk.Reader) (names []string, err error) {
 		joint, jointErr := rd.JointEntries(email, tickets)
 		for _, e := range joint {
-			names = append(names, "Left out, because it was written after a merge: "+wording.JointEntry(e))
+			names = append(names, "Left out, because it was written after a merge: "+wording.MergedPatronsEntry(e))
 		}
 
 		inherited, err := rd.InheritedTickets(email, tickets)

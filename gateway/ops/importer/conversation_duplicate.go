@@ -147,7 +147,7 @@ func (x repeats) askAboutChanged(report *sheet.Report, overrides sheet.Overrides
 	}
 
 	difference := "imported before " + strings.Join(found, ", or ")
-	line := f.Messages(first)[0]
+	line := f.RowLines(first)[0]
 	cause := fmt.Sprintf("the %s on line %d was %s", strings.TrimSuffix(string(f.Kind), "s"), line, difference)
 	if n := x.changed(); n > 1 {
 		cause = fmt.Sprintf("%d %s, such as the one on line %d, were %s", n, f.Kind, line, difference)

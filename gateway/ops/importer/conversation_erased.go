@@ -39,7 +39,7 @@ const (
 type erasedMatches struct {
 	evidence evidence
 	messages []int
-	rounded  bool // see conversationfile.Start
+	rounded  bool // see conversationfile.StartTime
 }
 
 func findErasedRows(r desk.Reader, f *conversationfile.File) erasedRows {
@@ -49,11 +49,11 @@ func findErasedRows(r desk.Reader, f *conversationfile.File) erasedRows {
 		unmatched[at]++
 	}
 
-	readings := f.Readings(times)
+	readings := f.Interpretations(times)
 	best := map[uint64]erasedMatches{} // by the number of the erased conversation
 	for _, reading := range readings {
 		for n := range reading.Len() {
-			for _, start := range reading.Starts(n) {
+			for _, start := range reading.StartTimes(n) {
 				number, how := matchErased(r, reading, n, start)
 				known := best[number]
 				if number == 0 || how < known.evidence {
@@ -63,9 +63,9 @@ func findErasedRows(r desk.Reader, f *conversationfile.File) erasedRows {
 					unmatched[start.At]--
 				}
 
-				lines := reading.Messages(n)
+				lines := reading.RowLines(n)
 				if how <= idInCurrentZone && len(lines) > 1 { // the reading may have joined others that reuse the ID
-					lines = reading.MessagesAt(n, r.ErasedMessageTimes(number))
+					lines = reading.RowLinesAt(n, r.ErasedMessageTimes(number))
 				}
 				isRounded := start.Rounded
 				if how == known.evidence {
@@ -94,7 +94,7 @@ func findErasedRows(r desk.Reader, f *conversationfile.File) erasedRows {
 
 // matchErased returns the number of the erased conversation that conversation n is if it has that
 // start, or 0.
-func matchErased(r desk.Reader, reading conversationfile.Reading, n int, start conversationfile.Start) (uint64, evidence) {
+func matchErased(r desk.Reader, reading conversationfile.Interpretation, n int, start conversationfile.StartTime) (uint64, evidence) {
 	byID, byContent := idInCurrentZone, contentInCurrentZone
 	if start.OtherZone {
 		byID, byContent = idInOtherZone, contentInOtherZone
@@ -136,5 +136,5 @@ func (e erasedRows) hasRounded() bool {
 
 // contains reports whether conversation n has an erased row.
 func (e erasedRows) contains(f *conversationfile.File, n int) bool {
-	return len(e) > 0 && slices.ContainsFunc(f.Messages(n), func(line int) bool { return e[line] != 0 })
+	return len(e) > 0 && slices.ContainsFunc(f.RowLines(n), func(line int) bool { return e[line] != 0 })
 }

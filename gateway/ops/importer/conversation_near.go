@@ -61,7 +61,7 @@ func matchStart(r desk.Reader, f *conversationfile.File, n int, id conversationf
 	if !mayBeShifted(f, id, start) {
 		return idMatch{}
 	}
-	if conversationfile.Shift(id.Header.Opened, start) != 0 {
+	if conversationfile.StartOffset(id.Header.Opened, start) != 0 {
 		return matchContent(r, f, n, start, repeatOtherZone)
 	}
 
@@ -86,7 +86,7 @@ func mayBeShifted(f *conversationfile.File, id conversationfile.Identity, start 
 	// With daily IDs, two anonymous chats on consecutive days can be alike in everything else.
 	distinctive := id.Header.Email != "" || (opened.Second() != 0 && earlier.Second() != 0)
 	sameDay := opened.Day() == earlier.Day()
-	return conversationfile.Shift(id.Header.Opened, start)%(15*time.Minute) == 0 && (sameDay || distinctive)
+	return conversationfile.StartOffset(id.Header.Opened, start)%(15*time.Minute) == 0 && (sameDay || distinctive)
 }
 
 // matchContent finds an imported conversation with the IDs, patron and text of conversation n, and this start.

@@ -96,10 +96,10 @@ func planConversations(ctx context.Context, d *Importer, f *File) (*Plan, error)
 	open -= repeated.open
 	pending := t.Pending - repeated.pending
 	if erased > 0 {
-		p.Note(0, "skipped %s that staff erased or redacted after an earlier import", wording.CountPlain(erased, noun))
+		p.Warn(0, "skipped %s that staff erased or redacted after an earlier import", wording.CountPlain(erased, noun))
 	}
 	if partial > 0 {
-		p.Note(0, "%d of these %s %s imported before without the subject or question, and will not be added again; "+
+		p.Warn(0, "%d of these %s %s imported before without the subject or question, and will not be added again; "+
 			"to get both, undo the earlier import first", partial, t.Kind, wasOrWere(partial))
 	}
 
@@ -167,9 +167,9 @@ func wasOrWere(n int) string {
 	return "were"
 }
 
-// Keep saves an import's file reference and settings. They expire after a day unless the import is
+// SaveSettings saves an import's file reference and settings. They expire after a day unless the import is
 // started.
-func (d *Importer) Keep(ctx context.Context, i *desk.Import) error {
+func (d *Importer) SaveSettings(ctx context.Context, i *desk.Import) error {
 	_, err := d.Do(ctx, &desk.SetImport{
 		ID:          i.ID,
 		Kind:        i.Kind,
@@ -185,7 +185,7 @@ func (d *Importer) Keep(ctx context.Context, i *desk.Import) error {
 
 // Begin saves an import of chats or tickets and queues it for the Worker.
 func (d *Importer) Begin(ctx context.Context, i *desk.Import) error {
-	err := d.Keep(ctx, i)
+	err := d.SaveSettings(ctx, i)
 	if err == nil {
 		_, err = d.Do(ctx, &desk.BeginImport{ID: i.ID})
 	}

@@ -48,21 +48,21 @@ func (p *Plan) mergeFAQ(r desk.Reader, row *faqRow) bool {
 		p.Skip(line, "«%.80s» stays published with its current text until its group is mapped", row.Question)
 		return false
 	case row.State == desk.FAQDraft && patch.State == nil && stored.State == desk.FAQPublished && changes:
-		p.Note(line, "«%.80s» stays published, with the file's text; the default of Draft applies only to new FAQs", row.Question)
+		p.Warn(line, "«%.80s» stays published, with the file's text; the default of Draft applies only to new FAQs", row.Question)
 	case row.State != desk.FAQPublished:
 	case errors.Is(refusal, faqops.ErrStaysStaffOnly):
-		p.Note(line, "«%.80s» stays staff only; to publish it, edit it on its page", row.Question)
+		p.Warn(line, "«%.80s» stays staff only; to publish it, edit it on its page", row.Question)
 	case refusal != nil:
-		p.Note(line, "«%.80s» stays a draft, because staff withdrew it; to publish it, edit it on its page", row.Question)
+		p.Warn(line, "«%.80s» stays a draft, because staff withdrew it; to publish it, edit it on its page", row.Question)
 	case stored.State == desk.FAQDraft && patch.State == nil:
-		p.Note(line, "«%.80s» stays a draft, because the file gives it no status", row.Question)
+		p.Warn(line, "«%.80s» stays a draft, because the file gives it no status", row.Question)
 	}
 
 	if refusal != nil {
 		patch.State = nil
 	}
 	if conflicts(stored.OldID, row.OldID) {
-		p.Note(line, "«%.80s» (ID %s) replaces the FAQ with the ID %s, which has the same short name; "+
+		p.Warn(line, "«%.80s» (ID %s) replaces the FAQ with the ID %s, which has the same short name; "+
 			"to keep both, give it another short name", row.Question, row.OldID, stored.OldID)
 	}
 

@@ -80,7 +80,7 @@ func (p *Plan) noteMissingPictures(r desk.Reader, q *desk.FAQ, embedded []pictur
 			continue
 		}
 		if f, err := r.File(id); err != nil || f.Gone() {
-			p.Note(0, "a picture in «%.80s» is not on this desk; add it again, or import a file from refdesk faq export", q.Question)
+			p.Warn(0, "a picture in «%.80s» is not on this desk; add it again, or import a file from refdesk faq export", q.Question)
 			return
 		}
 	}

@@ -125,7 +125,7 @@ func (p *Plan) reportPictures(failed []pictureFailure) {
 	for _, f := range failed {
 		if !slices.Contains(p.Pictures, f.url) {
 			p.Pictures = append(p.Pictures, f.url)
-			p.Note(0, "the picture %.300s was not copied: %s", f.url, f.err)
+			p.Warn(0, "the picture %.300s was not copied: %s", f.url, f.err)
 		}
 	}
 }

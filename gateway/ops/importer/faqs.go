@@ -58,7 +58,7 @@ func planFAQs(ctx context.Context, d *Importer, f *File) (*Plan, error) {
 			var remaining []string
 			q.Answer, remaining = links.Rewrite(&q.FAQ)
 			for _, link := range remaining {
-				p.Note(0, "«%.80s» still links to the old site: %.300s", q.Question, link)
+				p.Warn(0, "«%.80s» still links to the old site: %.300s", q.Question, link)
 			}
 
 			if err := p.addFAQ(r, f.ID, q.FAQ, q.stored); err != nil {
@@ -81,7 +81,7 @@ func (p *Plan) convertPlainAnswer(row *faqRow) {
 	answer, doubtful := markdown.FromCell(row.Answer)
 	row.Answer = answer
 	if doubtful {
-		p.Note(row.source.Line, "some characters in the answer to «%.80s» are read as Markdown; check its page, "+
+		p.Warn(row.source.Line, "some characters in the answer to «%.80s» are read as Markdown; check its page, "+
 			"and put a backslash before any that are missing", row.Question)
 	}
 }

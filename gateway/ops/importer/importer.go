@@ -33,10 +33,10 @@ import (
 
 // Kind describes one kind of import.
 type Kind struct {
-	Noun    string         // singular name of an imported item
-	Names   sheet.Headings // recognised columns and their headings
-	MaxFile int64          // bytes
-	Heads   []string       // column headings for Plan.Rows
+	Noun     string         // singular name of an imported item
+	Headings sheet.Headings // recognised columns and their headings
+	MaxFile  int64          // bytes
+	Heads    []string       // column headings for Plan.Rows
 
 	plan func(ctx context.Context, d *Importer, f *File) (*Plan, error)
 	undo func(id string) desk.Command // repeated while the result's Value is "more"
@@ -49,50 +49,50 @@ func KindOf(k desk.ImportKind) Kind {
 	switch k {
 	case desk.ImportedFAQs:
 		return Kind{
-			Noun:    "FAQ",
-			Names:   faqfile.Headings(),
-			MaxFile: faqfile.MaxFile,
-			Heads:   []string{"Question", "Answer", "Status"},
-			plan:    planFAQs,
-			undo:    faqops.UndoImportCommand,
+			Noun:     "FAQ",
+			Headings: faqfile.Headings(),
+			MaxFile:  faqfile.MaxFile,
+			Heads:    []string{"Question", "Answer", "Status"},
+			plan:     planFAQs,
+			undo:     faqops.UndoImportCommand,
 		}
 	case desk.ImportedSavedReplies:
 		return Kind{
-			Noun:    "reply",
-			Names:   savedreplyfile.Headings(),
-			MaxFile: savedreplyfile.MaxFile,
-			Heads:   []string{"Name", "Reply"},
-			plan:    planReplies,
-			undo:    undoItems,
+			Noun:     "reply",
+			Headings: savedreplyfile.Headings(),
+			MaxFile:  savedreplyfile.MaxFile,
+			Heads:    []string{"Name", "Reply"},
+			plan:     planReplies,
+			undo:     undoItems,
 		}
 	case desk.ImportedStaff:
 		return Kind{
-			Noun:    "person",
-			Names:   stafffile.Headings(),
-			MaxFile: stafffile.MaxFile,
-			Heads:   []string{"Username", "Name", "Email", "Role", "Departments"},
-			plan:    planStaff,
-			undo:    undoItems,
+			Noun:     "person",
+			Headings: stafffile.Headings(),
+			MaxFile:  stafffile.MaxFile,
+			Heads:    []string{"Username", "Name", "Email", "Role", "Departments"},
+			plan:     planStaff,
+			undo:     undoItems,
 		}
 	case desk.ImportedQuestions:
 		return questionsKind()
 	case desk.ImportedPatrons:
 		return Kind{
-			Noun:    "person",
-			Names:   directory.Headings(),
-			MaxFile: directory.MaxFile,
-			Heads:   []string{"Name", "Email", "Phone", "Library card", "Group"},
-			plan:    planPatrons,
+			Noun:     "person",
+			Headings: directory.Headings(),
+			MaxFile:  directory.MaxFile,
+			Heads:    []string{"Name", "Email", "Phone", "Library card", "Group"},
+			plan:     planPatrons,
 		}
 	}
 
 	return Kind{
-		Noun:    "chat",
-		Names:   conversationfile.Headings(),
-		MaxFile: conversationfile.MaxFile,
-		Heads:   []string{"Started", "Patron", "Department", "Messages"},
-		plan:    planConversations,
-		undo:    func(id string) desk.Command { return &desk.UndoImport{ID: id} },
+		Noun:     "chat",
+		Headings: conversationfile.Headings(),
+		MaxFile:  conversationfile.MaxFile,
+		Heads:    []string{"Started", "Patron", "Department", "Messages"},
+		plan:     planConversations,
+		undo:     func(id string) desk.Command { return &desk.UndoImport{ID: id} },
 	}
 }
 

@@ -15,7 +15,7 @@ import (
 func TestHeadingsAreUnambiguous(t *testing.T) {
 	all := map[string]sheet.Headings{"shifts": rotafile.Headings()}
 	for _, kind := range []desk.ImportKind{desk.ImportedFAQs, desk.ImportedSavedReplies, desk.ImportedStaff, desk.ImportedPatrons, desk.ImportedChats} {
-		all[string(kind)] = KindOf(kind).Names
+		all[string(kind)] = KindOf(kind).Headings
 	}
 
 	for kind, names := range all {

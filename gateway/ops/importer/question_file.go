@@ -140,15 +140,15 @@ func (f *questionFile) open(body io.Reader, overrides sheet.Overrides) (*sheet.T
 	detectQuestionColumns(t, f.grid != "")
 	f.Report = t.Report()
 	for _, remark := range remarks {
-		f.Note(0, "%s", remark)
+		f.Warn(0, "%s", remark)
 	}
 
 	f.askAboutTotals(overrides)
-	t.NoteDiscarded(&f.Report, "count", "linked", customColumn)
+	t.WarnOfDiscarded(&f.Report, "count", "linked", customColumn)
 	f.values = sheet.NewMapper(&f.Report, overrides, false)
 	for i, c := range f.Columns {
 		if c.Holds == customColumn {
-			f.Note(0, "«%.100s» is not imported, because there is no multiple-choice field with that label", c.Heading)
+			f.Warn(0, "«%.100s» is not imported, because there is no multiple-choice field with that label", c.Heading)
 		}
 		if strings.HasPrefix(c.Holds, customColumn) {
 			f.Columns[i].Holds = customColumn
@@ -165,7 +165,7 @@ func (f *questionFile) open(body io.Reader, overrides sheet.Overrides) (*sheet.T
 		return nil, err
 	}
 	if t.Has("read") && f.department.ReadScaleField() == nil {
-		f.Note(0, "READ scores are not imported; to keep them, first add the READ scale to %s", f.department.Name)
+		f.Warn(0, "READ scores are not imported; to keep them, first add the READ scale to %s", f.department.Name)
 	}
 	return t, f.checkLayout(t)
 }
@@ -221,12 +221,12 @@ func (f *questionFile) read(body io.Reader, overrides sheet.Overrides) error {
 	if f.counted {
 		imported = f.askAboutSumRows(t, overrides, imported)
 	}
-	t.NoteHidden(&f.Report, imported)
+	t.AskAboutHidden(&f.Report, imported)
 	if len(f.doubtful) > 0 {
-		f.Note(0, "times without am or pm count as follows: %s; if that is wrong, add am and pm", strings.Join(f.doubtful, ", "))
+		f.Warn(0, "times without am or pm count as follows: %s; if that is wrong, add am and pm", strings.Join(f.doubtful, ", "))
 	}
 	if len(f.questions) == 0 {
-		return f.Nothing("there are no questions to import")
+		return f.NoRowsError("there are no questions to import")
 	}
 	return nil
 }
@@ -300,6 +300,6 @@ func (f *questionFile) add(row sheet.Row) error {
 func (f *questionFile) noteOnce(row sheet.Row, format string, args ...any) {
 	if text := fmt.Sprintf(format, args...); !f.noted[text] {
 		f.noted[text] = true
-		f.Note(row.Line, "%s", text)
+		f.Warn(row.Line, "%s", text)
 	}
 }

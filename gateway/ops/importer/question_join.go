@@ -38,11 +38,11 @@ func (f *questionFile) noteJoins(r desk.Reader, fresh []desk.RecordedQuestion) {
 	}
 
 	if joined > 0 {
-		f.Note(0, "rows that belong to an imported chat or ticket (%d) add their topic and fields to it, and are not counted again", joined)
+		f.Warn(0, "rows that belong to an imported chat or ticket (%d) add their topic and fields to it, and are not counted again", joined)
 	}
 
 	if waiting > 0 {
-		f.Note(0, "rows with a chat or ticket number that is not known yet (%d) are kept, but count only once that chat or ticket "+
+		f.Warn(0, "rows with a chat or ticket number that is not known yet (%d) are kept, but count only once that chat or ticket "+
 			"is imported; to count them on their own, ignore those columns", waiting)
 	}
 }

@@ -17,7 +17,7 @@ import (
 // detectQuestionColumns recognises the columns under home-made headings.
 func detectQuestionColumns(t *sheet.Table, isGrid bool) {
 	t.Detect(func(heading, _ string) string {
-		if sheet.English(heading) == "time" && !t.Has("time") {
+		if sheet.TranslateToEnglish(heading) == "time" && !t.Has("time") {
 			return "time"
 		}
 		return ""
@@ -80,7 +80,7 @@ func channelsIn(cell string) (all []desk.Channel) {
 	words := sheet.Words(cell)
 	for i, word := range words {
 		if word != "mail" { // which may be the post
-			words[i] = sheet.English(word)
+			words[i] = sheet.TranslateToEnglish(word)
 		}
 	}
 	name := strings.Join(words, "")

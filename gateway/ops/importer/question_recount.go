@@ -111,7 +111,7 @@ func (f *questionFile) askAboutCountedDays(
 	}
 
 	if len(listed) > 0 {
-		f.Note(0, "some of these days, such as %s, already have imported questions; "+
+		f.Warn(0, "some of these days, such as %s, already have imported questions; "+
 			"if they are the same questions, undo one of the imports, or they count twice", listed[0])
 	}
 	if len(differing) == 0 {

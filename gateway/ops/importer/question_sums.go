@@ -131,7 +131,7 @@ func splitSums(rows []tallyRow, minRows int) (sums, others []tallyRow) {
 func (f *questionFile) findSumRows(t *sheet.Table, imported []sheet.RowPosition) []tallyRow {
 	isImported := linesOf(imported)
 	sums := f.sumsAmong(t, isImported)
-	if leftOut := t.LeftOut(); len(leftOut) > 0 {
+	if leftOut := t.ExcludedRows(); len(leftOut) > 0 {
 		withHidden := f.sumsAmong(t, linesOf(slices.Concat(imported, leftOut)))
 		sums = append(sums, slices.DeleteFunc(withHidden, func(row tallyRow) bool { return !isImported[row.line] })...)
 	}

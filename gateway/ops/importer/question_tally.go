@@ -118,7 +118,7 @@ func (f *questionFile) askAboutTotals(overrides sheet.Overrides) {
 // isTotalHeading reports whether a column is headed as a total. "Morning subtotal" is not, since it is often
 // the only count of its questions.
 func isTotalHeading(heading string) bool {
-	return sheet.NamesTotal(heading) || sheet.Key(heading) == "subtotal"
+	return sheet.IsTotalLabel(heading) || sheet.Key(heading) == "subtotal"
 }
 
 // firstWrongSums returns, for each total, the first line on which it is not the sum of the parts, or 0.
@@ -131,11 +131,11 @@ func firstWrongSums(t *sheet.Table, totals, parts []sheet.SampledColumn) []int {
 	for row := range t.Peek() {
 		sum := 0
 		for _, part := range parts {
-			sum += countIn(part.In(row))
+			sum += countIn(part.TextIn(row))
 		}
 
 		for i, total := range totals {
-			if lines[i] == 0 && countIn(total.In(row)) != sum {
+			if lines[i] == 0 && countIn(total.TextIn(row)) != sum {
 				lines[i] = row.Line
 			}
 		}
@@ -160,7 +160,7 @@ func (f *questionFile) adviseOnCounts(headings []string) {
 		return
 	}
 	if len(headings) == 1 {
-		f.Note(0, "each row counts as one question; if «%.60s» is a number of questions, map it to count", headings[0])
+		f.Warn(0, "each row counts as one question; if «%.60s» is a number of questions, map it to count", headings[0])
 		return
 	}
 
@@ -172,7 +172,7 @@ func (f *questionFile) adviseOnCounts(headings []string) {
 		totals = fmt.Sprintf("«%s»", headings[i])
 	}
 
-	f.Note(0, "each row counts as one question; if this is a tally sheet, map each column of counts («%.600s») to %q, %q, %q or %q, "+
+	f.Warn(0, "each row counts as one question; if this is a tally sheet, map each column of counts («%.600s») to %q, %q, %q or %q, "+
 		"whichever its heading is, and leave %s ignored",
 		strings.Join(parts, "», «"), sheet.TopicHeading, sheet.ChannelHeading, sheet.TimeHeading, sheet.DayHeading, totals)
 }

@@ -22,12 +22,12 @@ type Questions struct {
 
 func questionsKind() Kind {
 	return Kind{
-		Noun:    "question",
-		Names:   questionNames(),
-		MaxFile: maxQuestionFile,
-		Heads:   []string{"Asked", "Channel", "Topic", "Location", "Time spent", "Details"},
-		plan:    planQuestions,
-		undo:    func(id string) desk.Command { return &desk.UndoQuestionImport{Import: id} },
+		Noun:     "question",
+		Headings: questionNames(),
+		MaxFile:  maxQuestionFile,
+		Heads:    []string{"Asked", "Channel", "Topic", "Location", "Time spent", "Details"},
+		plan:     planQuestions,
+		undo:     func(id string) desk.Command { return &desk.UndoQuestionImport{Import: id} },
 	}
 }
 

@@ -156,8 +156,8 @@ func Find(note string, staff []*desk.Staff) (found []*desk.Staff, warnings []str
 	return found, warnings
 }
 
-// Names reports whether a note mentions an account.
-func Names(r desk.Reader, note, account string) bool {
+// Mentions reports whether a note mentions an account.
+func Mentions(r desk.Reader, note, account string) bool {
 	if !strings.ContainsAny(note, "@＠") {
 		return false
 	}

@@ -43,7 +43,7 @@ func (c Choice) Check(p *desk.RedactionPreview) (problem string, ok bool) {
 		return "", false
 	case p.Total() > c.Matches:
 		return "There are new matches. Please check them first.", false
-	case c.ThisTicket && c.Removes(p) == 0:
+	case c.ThisTicket && c.RemovedCount(p) == 0:
 		return "None of the chosen matches is in this ticket.", false
 	case c.InWords || p.InWords == 0:
 		return "", true
@@ -53,8 +53,8 @@ func (c Choice) Check(p *desk.RedactionPreview) (problem string, ok bool) {
 	return "", true
 }
 
-// Removes returns how many of the matches the choice removes.
-func (c Choice) Removes(p *desk.RedactionPreview) int {
+// RemovedCount returns how many of the matches the choice removes.
+func (c Choice) RemovedCount(p *desk.RedactionPreview) int {
 	whole := p.Whole
 	inWords := p.InWords
 	if c.ThisTicket {
@@ -68,8 +68,8 @@ func (c Choice) Removes(p *desk.RedactionPreview) int {
 	return whole
 }
 
-// Remains says what stays after the choice was applied, in sentences with a leading space. p may be nil.
-func (c Choice) Remains(p *desk.RedactionPreview) string {
+// DescribeRemaining says what stays after the choice was applied, in sentences with a leading space. p may be nil.
+func (c Choice) DescribeRemaining(p *desk.RedactionPreview) string {
 	text := wording.RedactionRemains(p, !c.InWords)
 	if p != nil && c.ThisTicket {
 		text += wording.RedactionKeptElsewhere(p)

@@ -12,9 +12,9 @@ import (
 // errFound ends a scan at its first question.
 var errFound = errors.New("found a question")
 
-// LateStart returns the date of the library's first question if that is in p, but after its first
+// FirstQuestionDateIn returns the date of the library's first question if that is in p, but after its first
 // day. Otherwise it returns the zero time.
-func LateStart(rd desk.Reader, p Period, zone *time.Location) (time.Time, error) {
+func FirstQuestionDateIn(rd desk.Reader, p Period, zone *time.Location) (time.Time, error) {
 	f := desk.StatsFilter{To: startOfDay(p.First.Add(day), zone), Zone: zone}
 	err := rd.EachQuestionStats(f, func(desk.QuestionStats) error { return errFound })
 	if errors.Is(err, errFound) {

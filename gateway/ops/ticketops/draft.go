@@ -20,8 +20,8 @@ func (o Ops) SaveDraft(ctx context.Context, d Draft) (version uint64, err error)
 	return result.Seq, err
 }
 
-// AddressDraft selects the recipients of the actor's draft, as the reply box's checkboxes do.
-func (o Ops) AddressDraft(ctx context.Context, d *desk.Draft, to []string) (desk.Result, error) {
+// SetDraftRecipients selects the recipients of the actor's draft, as the reply box's checkboxes do.
+func (o Ops) SetDraftRecipients(ctx context.Context, d *desk.Draft, to []string) (desk.Result, error) {
 	options := d.Options
 	options.Chosen = true
 	options.Quote.Entry = desk.EntryRef{} // it was chosen for other recipients
@@ -81,8 +81,8 @@ func (o Ops) DetachFromDraft(ctx context.Context, step string, number uint64, fi
 	return o.Commit(ctx, step, &desk.DiscardDraft{Ticket: number, File: file})
 }
 
-// SetOmitted records how many messages were kept out of the actor's draft.
-func (o Ops) SetOmitted(ctx context.Context, step string, number, count uint64) (desk.Result, error) {
+// SetDraftOmitted records how many messages were kept out of the actor's draft.
+func (o Ops) SetDraftOmitted(ctx context.Context, step string, number, count uint64) (desk.Result, error) {
 	return o.Commit(ctx, step, &desk.SetDraftOmitted{Ticket: number, Count: count})
 }
 

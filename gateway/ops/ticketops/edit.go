@@ -85,9 +85,9 @@ func Tag(add, remove []string) Edit {
 	return e
 }
 
-// TagTyped adds the tags in a line of text, which each ticket's department splits at commas. It can be
+// TagFromText adds the tags in a line of text, which each ticket's department splits at commas. It can be
 // undone in the tickets where that is one tag.
-func TagTyped(text string) Edit {
+func TagFromText(text string) Edit {
 	return Edit{action: Tagged, tag: strings.Trim(text, ", "), plan: func(rd desk.Reader, t *desk.Ticket) (desk.Command, bool) {
 		d, _ := rd.Department(t.Department) // nil if it no longer exists
 		return Tag(d.SplitTags(text), nil).plan(rd, t)

@@ -127,7 +127,7 @@ func fitSelection(options []ForwardOption) {
 func isChosenOption(rd desk.Reader, answer string) bool {
 	for _, d := range rd.DepartmentNames() {
 		for _, question := range readDepartment(rd, d.ID).Questions {
-			if slices.ContainsFunc(question.Choices, func(c string) bool { return wording.Labelled(question.Title(), c) == answer }) {
+			if slices.ContainsFunc(question.Choices, func(c string) bool { return wording.LabelledValue(question.Title(), c) == answer }) {
 				return true
 			}
 		}

@@ -8,9 +8,9 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// Linked returns the separate tickets that are linked to t or to one merged into it, if the reader
+// LinkedTickets returns the separate tickets that are linked to t or to one merged into it, if the reader
 // may see them.
-func Linked(rd desk.Reader, t *desk.Ticket) (linked []*desk.Ticket) {
+func LinkedTickets(rd desk.Reader, t *desk.Ticket) (linked []*desk.Ticket) {
 	numbers := slices.Clone(t.Links)
 	for _, n := range t.Parts {
 		if part, err := rd.UnmergedTicket(n); err == nil {

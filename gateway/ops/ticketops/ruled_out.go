@@ -15,9 +15,9 @@ type RuledOutAddresses map[string]bool
 // Has reports whether the set contains an address, ignoring case.
 func (r RuledOutAddresses) Has(address string) bool { return r[strings.ToLower(address)] }
 
-// ReadRuledOut returns the addresses ruled out for a chat. It is only a hint: after
+// ReadRuledOutAddresses returns the addresses ruled out for a chat. It is only a hint: after
 // desk.MarkWrongPerson, just a note leads to the ticket, and either may be gone or unreadable.
-func ReadRuledOut(rd desk.Reader, chat uint64) RuledOutAddresses {
+func ReadRuledOutAddresses(rd desk.Reader, chat uint64) RuledOutAddresses {
 	messages, err := rd.ChatMessages(chat, 0, 0)
 	if err != nil {
 		return nil

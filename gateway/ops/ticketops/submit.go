@@ -47,7 +47,7 @@ func moveAnswersToForm(d *desk.Department, x *Submission) {
 
 		answer := x.Fields[i]
 		x.Fields = slices.Delete(x.Fields, i, i+1)
-		lines += "\n" + wording.Labelled(question.Title(), strings.ReplaceAll(answer.Value, "\n", "\n  "))
+		lines += "\n" + wording.LabelledValue(question.Title(), strings.ReplaceAll(answer.Value, "\n", "\n  "))
 		if len(question.Choices) > 0 {
 			x.Form.Answers = append(x.Form.Answers, answer)
 		}

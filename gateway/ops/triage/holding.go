@@ -84,7 +84,7 @@ type Patron struct {
 // recentMessages limits how far back ReadPatron searches for the patron's last message.
 const recentMessages = 5
 
-// ReadPatron describes a chat's patron for IsHolding.
+// ReadPatron describes a chat's patron for IsHoldingReply.
 func ReadPatron(r desk.Reader, chat *desk.Chat) (Patron, error) {
 	patron := Patron{Name: chat.Name, Waiting: r.Waiter(chat).Since != 0}
 	messages, err := r.ChatMessages(chat.Number, chat.MessageCount-min(chat.MessageCount, recentMessages), 0)
@@ -118,13 +118,13 @@ func (p Patron) isGreeting(text string) bool {
 	return greetingRE().MatchString(p.withoutName(text))
 }
 
-// IsHolding reports whether a short staff message ends by asking the patron to wait, as in "Good
+// IsHoldingReply reports whether a short staff message ends by asking the patron to wait, as in "Good
 // question, let me check". Courtesies and the patron's name may follow. A bare apology or greeting,
 // or the promise of a ticket, prolongs a wait, but does not start one.
 //
 // It is only a hint for sorting: a chat that it misjudges still goes to its owner to wrap up. Do not
 // add phrases.
-func IsHolding(text string, patron Patron) bool {
+func IsHoldingReply(text string, patron Patron) bool {
 	if utf8.RuneCountInString(text) > maxHoldingRunes {
 		return false
 	}
@@ -166,8 +166,8 @@ func splitWords(text string) []string {
 	})
 }
 
-// EndsWith reports whether text ends with the words of a saved reply, ignoring case and punctuation.
-func EndsWith(text, reply string) bool {
+// EndsWithSavedReply reports whether text ends with the words of a saved reply, ignoring case and punctuation.
+func EndsWithSavedReply(text, reply string) bool {
 	words := splitWords(text)
 	suffix := splitWords(reply)
 	return len(suffix) > 0 && len(words) >= len(suffix) && slices.Equal(words[len(words)-len(suffix):], suffix)

@@ -20,8 +20,8 @@ func TestIsHolding(t *testing.T) {
 		},
 	} {
 		for _, text := range texts {
-			if got := IsHolding(text, Patron{Name: "Mia Okafor"}); got != want {
-				t.Errorf("IsHolding(%q) = %v, want %v", text, got, want)
+			if got := IsHoldingReply(text, Patron{Name: "Mia Okafor"}); got != want {
+				t.Errorf("IsHoldingReply(%q) = %v, want %v", text, got, want)
 			}
 		}
 	}
@@ -53,8 +53,8 @@ func TestIsHoldingInContext(t *testing.T) {
 		{"", "Hello?", false},
 	} {
 		patron := Patron{Name: "Mia", LastMessage: c.unanswered, Waiting: c.unanswered != ""}
-		if got := IsHolding(c.reply, patron); got != c.want {
-			t.Errorf("IsHolding(%q) after %q = %v, want %v", c.reply, c.unanswered, got, c.want)
+		if got := IsHoldingReply(c.reply, patron); got != c.want {
+			t.Errorf("IsHoldingReply(%q) after %q = %v, want %v", c.reply, c.unanswered, got, c.want)
 		}
 	}
 }

@@ -110,7 +110,7 @@ func New(cfg session.Config, deps Deps) (*Pages, error) {
 		deps.Console = console.New(s.Store, s.Now, console.Options{})
 	}
 
-	s.Console = deps.Console.ForPages()
+	s.Console = deps.Console.ForWeb()
 	deps.Tickets.Files = deps.Board.Files
 	p := &Pages{service: s, board: board.New(s, deps.Board), tickets: tickets.New(s, deps.Tickets)}
 	p.addAdminPages(deps.Admin, deps.Board.Files)

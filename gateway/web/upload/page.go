@@ -105,7 +105,7 @@ func (s *Service) refusalText(r *http.Request, token pageToken, refused *desk.Er
 	}
 
 	text, err := desk.Get(r.Context(), s.store, desk.StaffActor(token.account, ""), func(rd desk.Reader) string {
-		return console.FileRefused(rd, refused, token.account, token.chat, name, desk.TimeOf(s.cfg.Now()))
+		return console.FileRefusedText(rd, refused, token.account, token.chat, name, desk.TimeOf(s.cfg.Now()))
 	})
 	if err != nil {
 		return name + " was not sent."

@@ -64,7 +64,7 @@ func (o *openRequest) command(fields []chatField, parameters []string) (patron, 
 	copy(c.MoreAnswers[:], chosen[copied:])
 	c.NoStore = o.KeepTranscript != nil && !*o.KeepTranscript
 	c.Invited = o.Invited
-	c.PageTitle = wording.CutAtBlank(cleanLine(o.PageTitle), maxTitle)
+	c.PageTitle = wording.TruncateAtWord(cleanLine(o.PageTitle), maxTitle)
 
 	var errs [5]error
 	c.Question, errs[0] = longText("question", o.Question)

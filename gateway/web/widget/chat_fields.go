@@ -198,7 +198,7 @@ func fieldLine(label, value string) string {
 	if value == "" {
 		return ""
 	}
-	return "\n" + wording.Labelled(label, value)
+	return "\n" + wording.LabelledValue(label, value)
 }
 
 // withPageFields appends metadata from the embedding page to question. A localised heading, which

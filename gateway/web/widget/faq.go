@@ -107,7 +107,7 @@ func (s *Service) findFAQs(ctx context.Context, text, lang, library string, limi
 			hit.Lang = cmp.Or(list[i].Language, hit.Lang)
 			hit.Language = otherLanguage(hit.Lang, lang)
 			hit.Dir = string(ui.DirectionOf(list[i].Language))
-			hit.Snippet = wording.CutAtBlank(cleanLine(hit.Snippet), maxSnippet)
+			hit.Snippet = wording.TruncateAtWord(cleanLine(hit.Snippet), maxSnippet)
 			published = append(published, hit)
 		}
 	}

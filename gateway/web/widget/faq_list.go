@@ -50,7 +50,7 @@ func (s *Service) faqsPage(w http.ResponseWriter, r *http.Request) error {
 	p := ui.FAQsPage{
 		Frame: frame,
 		Keep:  frame.Help.URL(""),
-		Query: wording.CutAtBlank(cleanLine(strings.ToValidUTF8(query.Get("q"), "")), maxQuery),
+		Query: wording.TruncateAtWord(cleanLine(strings.ToValidUTF8(query.Get("q"), "")), maxQuery),
 	}
 	if p.Query != "" {
 		err = s.fillSearch(r, &p, v.library())
@@ -105,7 +105,7 @@ func (s *Service) suggestForSlug(r *http.Request, p *ui.FAQsPage, library string
 	}
 
 	words := strings.FieldsFunc(slug, func(c rune) bool { return !unicode.In(c, unicode.L, unicode.M, unicode.N) })
-	p.Help.Query = wording.CutAtBlank(strings.Join(words, " "), maxQuery)
+	p.Help.Query = wording.TruncateAtWord(strings.Join(words, " "), maxQuery)
 	if s.allowSearch(r) != nil {
 		return
 	}
@@ -217,7 +217,7 @@ func (s *Service) topicLinks(list []*desk.FAQ, topic string) (links []ui.FAQLink
 
 // summary returns the start of an answer as plain text.
 func (s *Service) summary(q *desk.FAQ) string {
-	return wording.CutAtBlank(s.server.Pages().PlainText(desk.CutBytes(q.Answer, 2000)), maxSummary)
+	return wording.TruncateAtWord(s.server.Pages().PlainText(desk.CutBytes(q.Answer, 2000)), maxSummary)
 }
 
 // sortByPopularity sorts FAQs by views. Those marked as another language than the reader's go last.

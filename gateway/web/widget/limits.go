@@ -100,7 +100,7 @@ func (s *Service) limitMail(r *http.Request, detail string) error {
 func (s *Service) refundMail(r *http.Request, err error) {
 	network := s.server.NetworkOf(r)
 	if err != nil && !desk.IsOutcomeUnknown(err) && !network.Campus {
-		s.mailRate.GiveBack(network.Key, 1)
+		s.mailRate.Refund(network.Key, 1)
 	}
 }
 

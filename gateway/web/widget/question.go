@@ -87,7 +87,7 @@ func (q *questionRequest) addFields(c *desk.AskQuestion, v departmentView) (err 
 		return err
 	}
 
-	c.Subject = wording.CutAtBlank(subject, ticketSubjectLen)
+	c.Subject = wording.TruncateAtWord(subject, ticketSubjectLen)
 	if c.Subject != subject { // such as a long title from a catalogue
 		lines += fieldLine("Subject", subject)
 	}

@@ -155,11 +155,11 @@ func New(cfg Config, server *web.Server, store desk.Store, hints Hints) *Service
 func (s *Service) Change(titles bool, l Limits) {
 	l = l.withDefaults()
 	s.titles.Store(titles)
-	s.messageRate.Change(l.MessageEvery, l.Messages)
-	s.chatRate.Change(l.ChatEvery, l.Chats)
-	s.callRate.Change(l.callRate())
+	s.messageRate.SetRate(l.MessageEvery, l.Messages)
+	s.chatRate.SetRate(l.ChatEvery, l.Chats)
+	s.callRate.SetRate(l.callRate())
 	s.chatLength.Store(uint64(l.ChatLength))
-	s.streams.Change(l.Sockets)
+	s.streams.SetLimit(l.Sockets)
 	s.presence.setLimits(l)
 }
 

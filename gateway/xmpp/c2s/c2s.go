@@ -31,7 +31,7 @@ import (
 // sessions, some of them concurrently for the same session (Acked while Stanza runs).
 type Handler interface {
 	// Bind registers the session and returns once that is committed; the client then gets its
-	// response. Session.Resource is the requested or a random resource, which Session.Grant
+	// response. Session.Resource is the requested or a random resource, which Session.SetResource
 	// overrides.
 	//
 	// A *xmpp.StanzaError is sent to the client unchanged, and any other error as
@@ -68,9 +68,9 @@ type Stream interface {
 	Bare() string
 	JID() string
 	Resource() string
-	Grant(resource string)
+	SetResource(resource string)
 	Send(el *element.Element, token any) error
-	Follows(ctx context.Context, timer <-chan time.Time, match func(*element.Element) bool) bool
+	HasQueued(ctx context.Context, timer <-chan time.Time, match func(*element.Element) bool) bool
 	Close(reason stream.Error)
 	Done() <-chan struct{}
 }

@@ -78,9 +78,9 @@ func (s *Session) owns(from string) bool {
 	return err == nil && (j.String() == s.JID() || j.String() == s.Bare())
 }
 
-// Follows reports whether a matching stanza is queued behind the current one. See xmpp.Lookahead.
-func (s *Session) Follows(ctx context.Context, timer <-chan time.Time, match func(*element.Element) bool) bool {
-	return s.in.lookahead.Follows(ctx, timer, match)
+// HasQueued reports whether a matching stanza is queued behind the current one. See xmpp.Lookahead.
+func (s *Session) HasQueued(ctx context.Context, timer <-chan time.Time, match func(*element.Element) bool) bool {
+	return s.in.lookahead.HasQueued(ctx, timer, match)
 }
 
 // handle processes one stanza. A panic in the handler ends only this session and leaves the stanza
@@ -114,7 +114,7 @@ func (s *Session) handleLocally(el *element.Element) bool {
 			return true
 		case kind == xmpp.Set && el.Child(xmpp.NSBind, "bind") != nil:
 			stanzaErr = &xmpp.StanzaError{Condition: stanza.NotAllowed, Text: "a resource is already bound"}
-		case xmpp.IsAnswer(el) && strings.HasPrefix(el.Attr("id"), pingPrefix):
+		case xmpp.IsIQResponse(el) && strings.HasPrefix(el.Attr("id"), pingPrefix):
 			return true
 		default:
 			stanzaErr = xmpp.CheckIQ(el)

@@ -242,7 +242,7 @@ func (s *Session) appendPing(data []byte) []byte {
 func (s *Session) handlePong(el *element.Element) {
 	digits, ours := strings.CutPrefix(el.Attr("id"), pingPrefix)
 	n, err := strconv.ParseUint(digits, 10, 64)
-	if !ours || err != nil || !xmpp.IsAnswer(el) {
+	if !ours || err != nil || !xmpp.IsIQResponse(el) {
 		return
 	}
 

@@ -70,7 +70,7 @@ func newSession(st *xmlStream, resource string) *Session {
 	s.st.Store(st)
 	s.writer = lifetime.NewWorker(s.write)
 	s.reading, s.stopReading = context.WithCancel(context.Background())
-	s.Grant(resource)
+	s.SetResource(resource)
 	return s
 }
 
@@ -95,11 +95,11 @@ func (s *Session) Bare() string { return s.login.Account + "@" + s.srv.cfg.Domai
 // JID returns the full JID.
 func (s *Session) JID() string { return *s.jid.Load() }
 
-// Resource returns the resource: until Grant the requested one, then the granted one.
+// Resource returns the resource: until SetResource the requested one, then the granted one.
 func (s *Session) Resource() string { return strings.TrimPrefix(s.JID(), s.Bare()+"/") }
 
-// Grant sets the resource, which must be valid. Only Handler.Bind may call it.
-func (s *Session) Grant(resource string) { s.jid.Store(new(s.Bare() + "/" + resource)) }
+// SetResource sets the resource, which must be valid. Only Handler.Bind may call it.
+func (s *Session) SetResource(resource string) { s.jid.Store(new(s.Bare() + "/" + resource)) }
 
 // Close ends the stream with a stream error once the queued stanzas are written. It does not block,
 // and has no effect on a session that is already closing.
@@ -113,9 +113,9 @@ func (s *Session) Close(reason stream.Error) {
 	s.close(&reason)
 }
 
-// SignedOff reports whether the session ended because the user signed out or lost access. Otherwise
+// SignedOut reports whether the session ended because the user signed out or lost access. Otherwise
 // the client is likely to reconnect soon.
-func (s *Session) SignedOff() bool {
+func (s *Session) SignedOut() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.endedByClient || (s.closeReason != nil && s.closeReason.Is(stream.NotAuthorized))

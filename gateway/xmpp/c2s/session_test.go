@@ -40,7 +40,7 @@ func TestBindIsAnsweredAfterTheHandler(t *testing.T) {
 			errs = errs[1:]
 			return err
 		}
-		s.Grant(s.Resource() + "-2")
+		s.SetResource(s.Resource() + "-2")
 		return s.Send(xmpp.Presence("", s.Bare(), s.JID()), nil) // must come after the answer
 	}
 

@@ -182,8 +182,8 @@ func (s *Session) handleSM(el *element.Element) error {
 	return nil
 }
 
-// Managed reports whether the client has enabled stream management.
-func (s *Session) Managed() bool {
+// HasStreamManagement reports whether the client has enabled stream management.
+func (s *Session) HasStreamManagement() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.sm.enabled

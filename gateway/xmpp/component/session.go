@@ -75,12 +75,12 @@ func (s *session) Devices() (out []string) {
 	return out
 }
 
-// Grant does nothing, because the library's server assigns resources.
-func (s *session) Grant(string) {}
+// SetResource does nothing, because the library's server assigns resources.
+func (s *session) SetResource(string) {}
 
-// Follows reports whether a matching stanza is queued behind the current one. See xmpp.Lookahead.
-func (s *session) Follows(ctx context.Context, timer <-chan time.Time, match func(*element.Element) bool) bool {
-	return s.p.lookahead.Follows(ctx, timer, match)
+// HasQueued reports whether a matching stanza is queued behind the current one. See xmpp.Lookahead.
+func (s *session) HasQueued(ctx context.Context, timer <-chan time.Time, match func(*element.Element) bool) bool {
+	return s.p.lookahead.HasQueued(ctx, timer, match)
 }
 
 // Done returns a channel that is closed when the session is over.

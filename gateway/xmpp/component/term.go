@@ -206,7 +206,7 @@ func (t *term) read(c *conn) error {
 // receive dispatches an inbound stanza to its sender's queue. Senders other than linked staff are
 // rejected.
 func (t *term) receive(el *element.Element) {
-	if id := el.Attr("id"); id != rosterGetID && xmpp.IsAnswer(el) && strings.HasPrefix(id, pingPrefix) {
+	if id := el.Attr("id"); id != rosterGetID && xmpp.IsIQResponse(el) && strings.HasPrefix(id, pingPrefix) {
 		if id == rosterSetID && xmpp.ReadError(el) == stanza.InternalServerError {
 			t.rosterAccess.Store(false) // ejabberd 23.01 grants the privilege, but roster sets fail
 		}

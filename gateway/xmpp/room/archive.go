@@ -47,11 +47,11 @@ func (s *Service) queryArchive(ctx context.Context, c Client, iq *element.Elemen
 		return
 	}
 
-	results, end, stanzaErr := s.archive(ctx, c, room).Answer(query)
+	results, end, stanzaErr := s.archive(ctx, c, room).RunQuery(query)
 	for _, result := range results {
 		c.send(xmpp.Message("", s.cfg.Domains.RoomAddress(room.Department), c.JID(), "", "").Add(result))
 	}
-	c.send(xmpp.Answer(iq, end, stanzaErr))
+	c.send(xmpp.IQResponse(iq, end, stanzaErr))
 }
 
 // resolveWith maps a MAM "with" filter to an account. It accepts an occupant JID or the client's

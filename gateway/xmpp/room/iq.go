@@ -62,8 +62,8 @@ func (s *Service) IQ(ctx context.Context, c Client, iq *element.Element, to jid.
 	case get && query.Is(xmpp.NSArchive, "query"):
 		answer(xmpp.ArchiveForm())
 	case get && query.Is(xmpp.NSArchive, "metadata"):
-		ends, stanzaErr := s.archive(ctx, c, room).Ends()
-		c.send(xmpp.Answer(iq, ends, stanzaErr))
+		ends, stanzaErr := s.archive(ctx, c, room).Metadata()
+		c.send(xmpp.IQResponse(iq, ends, stanzaErr))
 	case query.Is(xmpp.NSMUCOwner, "query"), query.Is(xmpp.NSMUCAdmin, "query"):
 		c.fail(iq, &xmpp.StanzaError{Condition: stanza.Forbidden, Text: "department membership is managed on the staff pages"})
 	default:

@@ -9,9 +9,9 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TellAdmins sends a message from the bot to the admins who are connected to this node. It does not
+// NotifyAdmins sends a message from the bot to the admins who are connected to this node. It does not
 // block, and works without a quorum.
-func (r *Router) TellAdmins(text string) {
+func (r *Router) NotifyAdmins(text string) {
 	for _, m := range r.allMembers() {
 		m.post(func(ctx context.Context) {
 			if !m.isAdmin(ctx) {

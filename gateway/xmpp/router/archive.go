@@ -43,7 +43,7 @@ func queryArchive(ctx context.Context, q request) {
 		return
 	}
 
-	results, end, stanzaErr := q.ownArchive(ctx).Answer(query)
+	results, end, stanzaErr := q.ownArchive(ctx).RunQuery(query)
 	if stanzaErr == nil && query.With == "" {
 		q.mu.Lock()
 		q.state.archiveSynced = q.state.archiveSynced || !q.state.available()
@@ -53,7 +53,7 @@ func queryArchive(ctx context.Context, q request) {
 	for _, result := range results {
 		q.send(xmpp.Message("", q.s.Bare(), q.s.JID(), newStanzaID(), "").Add(result))
 	}
-	q.send(xmpp.Answer(q.iq, end, stanzaErr))
+	q.send(xmpp.IQResponse(q.iq, end, stanzaErr))
 }
 
 // ownArchive returns the archive of the client's account.
@@ -201,8 +201,8 @@ func (m *member) ownMessage(r desk.Reader, e desk.Event, to, id, text string) (*
 
 // getArchiveMetadata returns the archive's first and last message IDs (XEP-0313 §5.1).
 func getArchiveMetadata(ctx context.Context, q request) {
-	ends, stanzaErr := q.ownArchive(ctx).Ends()
-	q.send(xmpp.Answer(q.iq, ends, stanzaErr))
+	ends, stanzaErr := q.ownArchive(ctx).Metadata()
+	q.send(xmpp.IQResponse(q.iq, ends, stanzaErr))
 }
 
 // archivePreferences is the fixed MAM preference (XEP-0313 §6): archive everything, subject to the

@@ -94,7 +94,7 @@ func (m *member) messageOf(r desk.Reader, e desk.Event) (renderedMessage, error)
 
 	out.warning = console.DangerWarning(r, l)
 	if l.From == desk.FromPatron && len(desk.EmailsIn(l.Text)) > 0 {
-		out.emailOffer = console.EmailOffer(r, chat)
+		out.emailOffer = console.TypedEmailHint(r, chat)
 	}
 	if l.Kind == desk.FileMessage {
 		f, err := r.ChatMessageFile(e.Chat, e.MessageNumber)
@@ -143,7 +143,7 @@ func (m *member) introduceChat(ctx context.Context, e desk.Event, to recipients)
 		if left := console.PatronLeftText(r, chat); left != "" {
 			text += "\n" + left
 		}
-		if offer := console.EmailOffer(r, chat); offer != "" {
+		if offer := console.TypedEmailHint(r, chat); offer != "" {
 			text += "\n" + offer
 		}
 		if l := m.slots; slot == 0 && l != nil && l.On && e.Kind == desk.ChatClaimed {

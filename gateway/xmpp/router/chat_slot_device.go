@@ -166,7 +166,7 @@ func (q request) refuseUnseenSlot(ctx context.Context, node string) bool {
 	}
 
 	guard := q.newSlotGuard(q.target.Slot)
-	why := q.r.console.UnseenChat(ctx, console.Input{Actor: q.actor, Slot: q.target.Slot, Saw: guard.saw})
+	why := q.r.console.UnseenChatWarning(ctx, console.Input{Actor: q.actor, Slot: q.target.Slot, Saw: guard.saw})
 	if why == "" {
 		return false
 	}

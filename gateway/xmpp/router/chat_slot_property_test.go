@@ -56,12 +56,12 @@ func (d *slotDevice) Account() string             { return "ana" }
 func (d *slotDevice) Bare() string                { return "ana@" + domain }
 func (d *slotDevice) JID() string                 { return d.Bare() + "/" + d.name }
 func (d *slotDevice) Resource() string            { return d.name }
-func (d *slotDevice) Grant(string)                {}
+func (d *slotDevice) SetResource(string)          {}
 func (d *slotDevice) Close(stream.Error)          {}
 func (d *slotDevice) Done() <-chan struct{}       { return nil }
 func (d *slotDevice) Device() (string, desk.Time) { return "", 0 }
 
-func (d *slotDevice) Follows(context.Context, <-chan time.Time, func(*element.Element) bool) bool {
+func (d *slotDevice) HasQueued(context.Context, <-chan time.Time, func(*element.Element) bool) bool {
 	return false
 }
 

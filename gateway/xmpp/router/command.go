@@ -53,7 +53,7 @@ func (q request) beginCommand(ctx context.Context, node string) {
 		return
 	}
 
-	fields, err := q.r.console.Form(ctx, q.actor, placeOf(q.target), node)
+	fields, err := q.r.console.Form(ctx, q.actor, conversationOf(q.target), node)
 	if desk.IsNotFound(err) {
 		q.fail(q.iq, stanza.ItemNotFound, "that command isn't available here right now")
 		return
@@ -63,7 +63,7 @@ func (q request) beginCommand(ctx context.Context, node string) {
 		return
 	}
 
-	f := commandSession{newStanzaID(), node, placeOf(q.target), time.Now()}
+	f := commandSession{newStanzaID(), node, conversationOf(q.target), time.Now()}
 	if len(fields.Fields) == 0 {
 		q.submitCommand(ctx, f)
 		return
@@ -90,7 +90,7 @@ func (q request) submitCommand(ctx context.Context, f commandSession) {
 	}
 
 	result := q.commandElement(f.name, f.id, "completed")
-	if text := a.Written(); text != "" {
+	if text := a.ForXMPP(); text != "" {
 		kind := "info"
 		if a.Refused != nil {
 			kind = "error"

@@ -27,7 +27,7 @@ func (m *member) sendContactsPresence(ctx context.Context, c *client, only strin
 	}
 
 	for jid := range m.roster.all() {
-		if at := m.r.domains.Conversation(jid); at.Kind != xmpp.Elsewhere && (only == "" || only == jid) {
+		if at := m.r.domains.Conversation(jid); at.Kind != xmpp.ForeignEntity && (only == "" || only == jid) {
 			_, closed := m.closed[at.Chat]
 			c.send(m.conversationPresence(jid, !closed && (at.Slot == 0 || m.busySlots[at.Slot]), to))
 		}

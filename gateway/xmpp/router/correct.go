@@ -32,7 +32,7 @@ func unsupportedChange(el *element.Element) string {
 // correctsAtBot reports whether el, sent to the bot, is a correction that claims a chat or edits a draft.
 func (c *client) correctsAtBot(el *element.Element, kind string) bool {
 	body, _ := xmpp.ReplyBody(el)
-	return kind == xmpp.NSCorrect && (c.r.console.IsClaim(body) || c.r.console.WritesDraft(body))
+	return kind == xmpp.NSCorrect && (c.r.console.IsClaim(body) || c.r.console.IsDraftCommand(body))
 }
 
 // writtenID identifies a message sent to a chat. Users can correct any message, including a failed
@@ -58,7 +58,7 @@ func (c *client) wrote(chat uint64, id string) bool {
 // changeMessage corrects or retracts a message that the client has sent to a patron, or added to a draft.
 func (c *client) changeMessage(ctx context.Context, el *element.Element, at xmpp.Target, from, id, kind string, num uint32) {
 	guard := c.newSlotGuard(at.Slot)
-	a, _, ok := c.runConsole(ctx, el, placeOf(at), num, func(in console.Input) (console.Response, error) {
+	a, _, ok := c.runConsole(ctx, el, conversationOf(at), num, func(in console.Input) (console.Response, error) {
 		in.Slot = at.Slot
 		in.Saw = guard.saw
 		in.Wrote = c.wrote

@@ -47,7 +47,7 @@ func discoInfo(ctx context.Context, q request) {
 	case node == xmpp.NSCommands:
 		info = xmpp.NewInfo(disco.AutomationCommandList, "Commands")
 	default:
-		form, err := q.r.console.Form(ctx, q.actor, placeOf(q.target), node)
+		form, err := q.r.console.Form(ctx, q.actor, conversationOf(q.target), node)
 		if err != nil {
 			q.fail(q.iq, stanza.ItemNotFound, "")
 			return
@@ -67,7 +67,7 @@ func discoItems(ctx context.Context, q request) {
 	var list []items.Item
 	switch {
 	case node == xmpp.NSCommands && q.target.Kind != xmpp.AccountEntity:
-		for _, info := range q.r.console.Commands(ctx, q.actor, placeOf(q.target)) {
+		for _, info := range q.r.console.Commands(ctx, q.actor, conversationOf(q.target)) {
 			item := xmpp.NewItem(q.iq.Attr("to"), info.Label)
 			item.Node = info.Name
 			list = append(list, item)

@@ -136,7 +136,7 @@ func slotError(err error) *xmpp.StanzaError {
 	case refused.Code == desk.Busy:
 		return &xmpp.StanzaError{
 			Condition: stanza.ResourceConstraint, Text: "too many files at once; wait a moment",
-			App: element.New(xmpp.NSUpload, "retry").Set("stamp", xmpp.Stamp(refused.At.Std())),
+			App: element.New(xmpp.NSUpload, "retry").Set("stamp", xmpp.FormatTimestamp(refused.At.Std())),
 		}
 	}
 	return &xmpp.StanzaError{Condition: stanza.NotAllowed}

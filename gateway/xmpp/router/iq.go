@@ -146,7 +146,7 @@ func (c *client) entity(ctx context.Context, t xmpp.Target) xmpp.Entity {
 
 func notFoundCondition(t xmpp.Target) stanza.Condition {
 	switch t.Kind {
-	case xmpp.Elsewhere:
+	case xmpp.ForeignEntity:
 		return stanza.RemoteServerNotFound
 	case xmpp.AccountEntity:
 		return stanza.ServiceUnavailable // RFC 6121 §8.5.1: don't reveal whether the account exists

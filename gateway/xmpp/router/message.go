@@ -47,8 +47,8 @@ func (c *client) handleMessage(ctx context.Context, el *element.Element, j jid.J
 	}
 }
 
-// placeOf converts a JID's target to the console's chat or ticket context.
-func placeOf(at xmpp.Target) console.Conversation {
+// conversationOf converts a JID's target to the console's chat or ticket context.
+func conversationOf(at xmpp.Target) console.Conversation {
 	return console.Conversation{Chat: at.Chat, Ticket: at.Ticket}
 }
 
@@ -73,8 +73,8 @@ func (c *client) messageToDesk(ctx context.Context, el *element.Element, at xmpp
 			if _, kind := xmpp.ChangedMessage(el); kind != "" {
 				steps = append(steps, console.NextStep{Label: "Remove a note", Command: "!redact NUMBER"})
 			}
-			if a, err := c.r.console.Advise(ctx, c.actor, text, steps...); err == nil {
-				text = a.Written()
+			if a, err := c.r.console.AnswerUnsupported(ctx, c.actor, text, steps...); err == nil {
+				text = a.ForXMPP()
 			}
 		}
 		c.sendNotice(from, text)
@@ -97,7 +97,7 @@ func (c *client) messageToDesk(ctx context.Context, el *element.Element, at xmpp
 		c.rememberResponse(outcomeUnknown) // in case the session ends first
 	}
 
-	a, notified, ok := c.runConsole(ctx, el, placeOf(at), num, func(in console.Input) (console.Response, error) {
+	a, notified, ok := c.runConsole(ctx, el, conversationOf(at), num, func(in console.Input) (console.Response, error) {
 		in.Slot = at.Slot
 		in.Saw = guard.saw
 		in.Resend = resendID(el, from, body)
@@ -125,12 +125,12 @@ func (c *client) messageToDesk(ctx context.Context, el *element.Element, at xmpp
 func (c *client) answerMessage(el *element.Element, from string, a console.Response, guard *slotGuard) {
 	c.rememberAnswer(el, a)
 	if a.Refused != nil && a.Command == "" {
-		c.fail(el, errorCondition(a.Refused), a.Written())
+		c.fail(el, errorCondition(a.Refused), a.ForXMPP())
 	}
 	if a.Command == console.HistoryCommand {
-		c.sendDeviceNotice(from, a.Written())
+		c.sendDeviceNotice(from, a.ForXMPP())
 	} else {
-		c.replyOnSlot(from, a.Written(), guard)
+		c.replyOnSlot(from, a.ForXMPP(), guard)
 	}
 	if a.Online {
 		c.m.post(c.m.brief)

@@ -135,7 +135,7 @@ func (m *member) deliverConversation(ctx context.Context, e desk.Event, to recip
 	case desk.ComponentLinkRestored:
 		m.linkRestored(ctx, e, to)
 	case desk.EntryAdded:
-		marked, _ := get(ctx, m, func(r desk.Reader) bool { return notice.Open(r, m.account).Marked(e) })
+		marked, _ := get(ctx, m, func(r desk.Reader) bool { return notice.Open(r, m.account).IsMarkedRead(e) })
 		if !marked || e.Staff != "" { // the bell does not quote colleagues' entries
 			m.deliverEntry(ctx, e, to)
 		}

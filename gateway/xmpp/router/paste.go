@@ -42,7 +42,7 @@ func (c *client) inPaste(ctx context.Context, to, body string) bool {
 		return false
 	}
 
-	return c.s.Follows(ctx, c.r.cfg.After(pasteGap), func(el *element.Element) bool {
+	return c.s.HasQueued(ctx, c.r.cfg.After(pasteGap), func(el *element.Element) bool {
 		text, _ := xmpp.ReplyBody(el)
 		return el.Local == "message" && xmpp.Bare(el.Attr("to")) == to && text != "" && !console.StartsCommand(text)
 	})

@@ -171,7 +171,7 @@ func (c *client) directedPresence(ctx context.Context, el *element.Element, kind
 	case place == xmpp.RoomsEntity:
 		c.r.rooms.Presence(ctx, c.roomClient(desk.IdempotencyKey{}), el, j)
 		return
-	case place == xmpp.Elsewhere:
+	case place == xmpp.ForeignEntity:
 		if kind == "" || kind == xmpp.Subscribe {
 			c.fail(el, stanza.RemoteServerNotFound, "this desk does not federate with other servers")
 		}

@@ -26,7 +26,7 @@ func (c *client) trackReceipts(el *element.Element, a console.Response) {
 
 	if !a.Posted {
 		if receipt && a.Refused == nil && !a.Held {
-			c.send(xmpp.Message(xmpp.Chat, xmpp.Bare(el.Attr("to")), c.s.JID(), "", "").Add(xmpp.Received(id)))
+			c.send(xmpp.Message(xmpp.Chat, xmpp.Bare(el.Attr("to")), c.s.JID(), "", "").Add(xmpp.Receipt(id)))
 		}
 		return
 	}
@@ -64,11 +64,11 @@ func (c *client) takeReceipts(e desk.Event) []*element.Element {
 			continue
 		}
 		if l.receipt {
-			out = append(out, xmpp.Received(l.id))
+			out = append(out, xmpp.Receipt(l.id))
 			l.receipt = false
 		}
 		if l.displayed && e.Value == desk.ValueShown {
-			out = append(out, xmpp.Displayed(l.id))
+			out = append(out, xmpp.DisplayedMarker(l.id))
 			l.displayed = false
 		}
 

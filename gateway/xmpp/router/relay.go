@@ -99,7 +99,7 @@ func (c *client) sendAnswer(iq *element.Element, answer func(context.Context) ([
 
 	if err == nil {
 		el, err := element.Parse(data, element.DefaultLimits())
-		if err == nil && xmpp.IsAnswer(el) {
+		if err == nil && xmpp.IsIQResponse(el) {
 			c.send(el.Set("from", iq.Attr("to")).Set("to", iq.Attr("from")).Set("id", iq.Attr("id")))
 			return
 		}

@@ -55,7 +55,7 @@ func eventSeq(id string) (seq uint64) {
 
 // noticeID returns a random stanza ID for a system message with the given text.
 func noticeID(text string) string {
-	if console.ShowsNote(text) {
+	if console.ContainsStaffOnlyText(text) {
 		return notePrefix + newStanzaID()
 	}
 	return newStanzaID()

@@ -188,8 +188,8 @@ func (r *Router) expireResends() {
 }
 
 func hasSignedOff(s c2s.Stream) bool {
-	session, ok := s.(interface{ SignedOff() bool })
-	return ok && session.SignedOff()
+	session, ok := s.(interface{ SignedOut() bool })
+	return ok && session.SignedOut()
 }
 
 // answerResent records a message. If it repeats a command, answerResent responds to it and returns true.
@@ -266,7 +266,7 @@ func (c *client) rememberAnswer(el *element.Element, a console.Response) {
 	body, _ := xmpp.ReplyBody(el)
 	isText := a.Command == "" && !a.Held && !a.Note && !console.StartsCommand(body)
 
-	switch answer := a.Written(); {
+	switch answer := a.ForXMPP(); {
 	case isText && (a.Posted || a.Reply.Seq != 0 || a.Refused != nil):
 		c.rememberResponse("")
 	case answer == "":

@@ -41,7 +41,7 @@ func (m *member) ringText(r desk.Reader, number uint64) (string, error) {
 		return "", err
 	}
 
-	text := ring.Written()
+	text := ring.ForXMPP()
 	if danger.FlagsChat(r, chat) {
 		text = danger.Prefix + text
 	}

@@ -59,8 +59,8 @@ func (p *pendingRings) confirmAll(from time.Time) {
 // confirmsRings reports whether the client can be relied on to confirm its rings. Some clients
 // without stream management never do, and must still get the repeats.
 func (c *client) confirmsRings() bool {
-	s, builtIn := c.s.(interface{ Managed() bool })
-	return !builtIn || s.Managed()
+	s, builtIn := c.s.(interface{ HasStreamManagement() bool })
+	return !builtIn || s.HasStreamManagement()
 }
 
 // DeviceAnswered confirms the rings of a component session, whose acks prove only that the

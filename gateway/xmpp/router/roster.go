@@ -342,7 +342,7 @@ func setRoster(ctx context.Context, q request) {
 
 	jid := j.String()
 	remove := item.Attr("subscription") == "remove"
-	if at := q.r.domains.Conversation(jid); at.Kind != xmpp.Elsewhere {
+	if at := q.r.domains.Conversation(jid); at.Kind != xmpp.ForeignEntity {
 		q.result(q.iq, nil)
 		q.m.post(func(work context.Context) {
 			switch at.Kind {

@@ -26,8 +26,8 @@ const (
 	bindRetryWindow     = 60 * time.Second // how long a client may retry a bind with an unknown outcome
 )
 
-// Live lists the sessions on this node, including those that are just being opened.
-func (r *Router) Live() []string {
+// LiveSessions lists the sessions on this node, including those that are just being opened.
+func (r *Router) LiveSessions() []string {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return slices.AppendSeq(slices.Collect(maps.Keys(r.clients)), maps.Keys(r.opening))
@@ -69,7 +69,7 @@ func (r *Router) Bind(ctx context.Context, s c2s.Stream) error {
 		return bindError(err)
 	}
 
-	s.Grant(result.Value)
+	s.SetResource(result.Value)
 	c := newClient(m, s, result.Seq)
 	r.mu.Lock()
 	r.clients[s.ID()] = c

@@ -98,7 +98,7 @@ func (s *Server) Handlers() map[string]ctl.Handler {
 		"library set":      viaManager(s, adminops.Manager.SetLibrary),
 		"library list":     handle(s.listLibraries),
 		"library unowned":  handle(s.listUnowned),
-		"library adopt":    viaManager(s, adminops.Manager.Adopt),
+		"library adopt":    viaManager(s, adminops.Manager.AssignUnowned),
 		"library plan":     handle(s.planRemoval),
 		"library remove":   handle(s.removeLibrary),
 		"sample faq":       handle(s.sampleFAQUsage),

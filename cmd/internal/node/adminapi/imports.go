@@ -54,7 +54,7 @@ type ImportResult struct {
 }
 
 // ImportNames returns the columns that an import of the given kind recognizes.
-func ImportNames(kind desk.ImportKind) sheet.Headings { return importer.KindOf(kind).Names }
+func ImportNames(kind desk.ImportKind) sheet.Headings { return importer.KindOf(kind).Headings }
 
 // MaxImportSize returns the file size limit in bytes for a kind of import.
 func MaxImportSize(kind desk.ImportKind) int64 { return importer.KindOf(kind).MaxFile }
@@ -152,7 +152,7 @@ func (s *Server) importFile(ctx context.Context, a ImportArgs, report jobs.Repor
 	}
 	if err == nil && !a.CopyPictures {
 		for _, picture := range p.Pictures {
-			p.Note(0, "the picture %.300s is still on the old service; --copy-pictures copies it", picture)
+			p.Warn(0, "the picture %.300s is still on the old service; --copy-pictures copies it", picture)
 		}
 	}
 	if err == nil && a.Try {
@@ -189,7 +189,7 @@ func (s *Server) importFile(ctx context.Context, a ImportArgs, report jobs.Repor
 func noteOverwrites(p *importer.Plan) {
 	for _, row := range p.RowsWith("") {
 		if len(row.Overwrites) > 0 {
-			p.Note(0, "«%.80s» overwrites the %s", row.Cells[0], strings.Join(row.Overwrites, ", "))
+			p.Warn(0, "«%.80s» overwrites the %s", row.Cells[0], strings.Join(row.Overwrites, ", "))
 		}
 	}
 }

@@ -29,5 +29,5 @@ func (s *Server) removeLibrary(ctx context.Context, a RemovalArgs) (any, error) 
 }
 
 func (s *Server) listUnowned(ctx context.Context, _ struct{}) (string, error) {
-	return s.manager().Unowned(ctx)
+	return s.manager().DescribeUnowned(ctx)
 }

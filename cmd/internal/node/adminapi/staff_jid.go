@@ -56,9 +56,9 @@ func (s *Server) staffAddress(ctx context.Context, a AddressArgs) (AddressResult
 	switch {
 	case err != nil:
 	case a.Refuse:
-		err = m.DisconnectStaff(ctx, p)
+		err = m.UnlinkStaffJID(ctx, p)
 	case a.Address != "" || a.Usual:
-		_, err = m.ConnectStaff(ctx, p, domain, a.Address)
+		_, err = m.LinkStaffJID(ctx, p, domain, a.Address)
 	}
 
 	if err != nil {

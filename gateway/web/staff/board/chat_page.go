@@ -241,11 +241,11 @@ func (b *Board) showAnswer(w http.ResponseWriter, r *http.Request, who *session.
 		return b.showCommandForm(w, r, who, a.Chat, newFormView(redactCommand, previewForm(a)), nil)
 	case a.Text == "":
 	case a.Command == redactCommand && len(a.Choices) > 0: // this page has no buttons for them
-		b.FlashError(w, r, a.Written())
+		b.FlashError(w, r, a.ForXMPP())
 	case a.Refused != nil || a.Held:
-		b.FlashError(w, r, a.OnPage())
+		b.FlashError(w, r, a.ForWeb())
 	default:
-		b.FlashSuccess(w, r, a.OnPage())
+		b.FlashSuccess(w, r, a.ForWeb())
 	}
 
 	to := session.ChatURL(cmp.Or(a.Chat, chat))

@@ -28,7 +28,7 @@ func (feed *eventFeed) handle(ctx context.Context, e desk.Event, replayed bool) 
 	if feed.failedTransfers[e.Chat] && e.Kind != desk.ChatMessageSeen {
 		feed.bellStale = true
 	}
-	if feed.inAudience(e) && notice.MayOutdate(feed.client.who.Account, e) {
+	if feed.inAudience(e) && notice.MaySupersede(feed.client.who.Account, e) {
 		feed.bellStale = true
 	}
 
@@ -276,7 +276,7 @@ func (feed *eventFeed) sendEventText(ctx context.Context, e desk.Event, replayed
 	}
 
 	return feed.sendNoticeIf(ctx, e, func(r desk.Reader) bool {
-		return !replayed || !notice.WaitsForAccount(me, e) || (feed.isNews(r, e) && notice.Open(r, me).MattersInBell(e, feed.client.board.Now()))
+		return !replayed || !notice.IsKeptWhileAway(me, e) || (feed.isNews(r, e) && notice.Open(r, me).IsRelevantInBell(e, feed.client.board.Now()))
 	})
 }
 

@@ -112,7 +112,7 @@ func answerOf(a console.Response) *answer {
 		Posted:  a.Posted,
 		Note:    a.Note,
 		Held:    a.Held,
-		Text:    a.OnPage(),
+		Text:    a.ForWeb(),
 		Chat:    a.Chat,
 		Seq:     a.Reply.Seq,
 		Line:    a.Reply.MessageNumber,

@@ -37,10 +37,10 @@ func noticeFrame(r desk.Reader, me string, e desk.Event) serverFrame {
 		Chat:   e.Chat,
 		Text:   text,
 		Button: noticeButton(e),
-		Alert:  isPromiseEvent(e) || isHelperLeftEvent(e) || e.Kind == desk.DepartmentUnstaffed || console.RingsFor(r, me, e),
+		Alert:  isPromiseEvent(e) || isHelperLeftEvent(e) || e.Kind == desk.DepartmentUnstaffed || console.ShouldRing(r, me, e),
 		Danger: strings.HasPrefix(text, danger.Prefix),
 		While:  noticeWhile(e, chat),
-		Waits:  notice.WaitsForAccount(me, e),
+		Waits:  notice.IsKeptWhileAway(me, e),
 
 		BellOnly: e.Kind == desk.MissedListSent || e.Kind == desk.TransferOffered, // already in the menu, or ringing
 		InPane:   chat != nil && paneShows(r, me, e, chat),

@@ -118,7 +118,7 @@ func (o *overview) ringText(ctx context.Context, chat uint64, account string) (t
 	if d := o.departments[e.chat.Department]; d != nil && !slices.Equal(p.Departments, []string{d.ID}) {
 		ring.Department = d.Name
 	}
-	return ring.OnPage(), len(e.chat.RingAcked) > 0, nil
+	return ring.ForWeb(), len(e.chat.RingAcked) > 0, nil
 }
 
 // refresh reads what has changed. The caller holds mu.

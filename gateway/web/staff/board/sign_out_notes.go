@@ -80,7 +80,7 @@ func (b *Board) saveHandoverNotes(r *http.Request, who *session.Identity) (saved
 			return saved, refused, err
 		}
 		if a.Failed || a.Refused != nil {
-			return saved, form.Invalid(a.OnPage()+" Your shift has not ended.", field), nil
+			return saved, form.Invalid(a.ForWeb()+" Your shift has not ended.", field), nil
 		}
 
 		r.PostForm.Del(field)

@@ -102,10 +102,10 @@ func (b *Board) ResolveUrgent(w http.ResponseWriter, r *http.Request, who *sessi
 		return err
 	}
 	if a.Refused != nil {
-		return b.RedirectWithError(w, r, "/urgent", a.OnPage())
+		return b.RedirectWithError(w, r, "/urgent", a.ForWeb())
 	}
 
-	return b.RedirectWithSuccess(w, r, "/urgent", a.OnPage())
+	return b.RedirectWithSuccess(w, r, "/urgent", a.ForWeb())
 }
 
 // SetUrgentContacts handles POST /urgent/contacts, which sets the safeguarding contacts.

@@ -60,7 +60,7 @@ func (p *Pages) showLibraries(
 ) error {
 	if who.Admin() {
 		var err error
-		data.Unowned, err = p.FormManager(r, who).Unowned(r.Context())
+		data.Unowned, err = p.FormManager(r, who).DescribeUnowned(r.Context())
 		if err != nil {
 			return err
 		}
@@ -104,7 +104,7 @@ func activeLibraryChoices(all []*desk.Library, chosen string) (out []form.Choice
 
 // AssignUnowned handles POST /libraries/unowned/adopt, which assigns all unowned records to a library.
 func (p *Pages) AssignUnowned(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	message, err := p.FormManager(r, who).Adopt(r.Context(), form.Field(r, "whose"))
+	message, err := p.FormManager(r, who).AssignUnowned(r.Context(), form.Field(r, "whose"))
 	return p.Finish(w, r, "/libraries", message, err)
 }
 
@@ -118,7 +118,7 @@ func (p *Pages) AddLibrary(w http.ResponseWriter, r *http.Request, who *session.
 
 	message := "Its patrons see " + l.Name + " from now on. Next, write the library profile."
 	if adopter := strings.Replace(r.PostFormValue("whose"), "+", l.ID, 1); adopter != "" {
-		adopted, err := p.FormManager(r, who).Adopt(r.Context(), adopter)
+		adopted, err := p.FormManager(r, who).AssignUnowned(r.Context(), adopter)
 		return p.Finish(w, r, "/libraries/"+l.ID, adopted+" "+message, err)
 	}
 	return p.RedirectWithSuccess(w, r, "/libraries/"+l.ID, message)

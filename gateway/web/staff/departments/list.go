@@ -103,7 +103,7 @@ func (p *Pages) AddStaffToDefault(w http.ResponseWriter, r *http.Request, who *s
 	}
 
 	m := p.FormManager(r, who)
-	added, err := m.PlaceStaff(r.Context(), to.ID)
+	added, err := m.AddStaffWithoutDepartment(r.Context(), to.ID)
 	message := wording.Count(added, "person") + wording.Either(added == 1, " was", " were") + " added to " + to.Name + "."
 	if m.GroupRoles && m.GroupDepartments {
 		message += " For staff who use campus sign-in, their groups will overwrite this."

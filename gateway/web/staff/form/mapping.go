@@ -78,7 +78,7 @@ func NewMapping(report *sheet.Report, fields []string, choices []desk.FieldValue
 			column.Choices = Choices(noChoice, append([]string{noChoice, "Choose…"}, options...)...)
 		}
 
-		if i := slices.Index(fields, report.MayHold(c.Heading)); i >= 0 {
+		if i := slices.Index(fields, report.LikelyField(c.Heading)); i >= 0 {
 			column.Maybe = fields[i+1]
 		}
 		m.Columns = append(m.Columns, column)

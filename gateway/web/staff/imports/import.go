@@ -308,7 +308,7 @@ func (p *Pages) stageFile(r *http.Request, who *session.Identity, f *importer.Fi
 		f.File, _, err = p.deps.Files.Put(r.Context(), body, f.Body.(*importer.Body).Size)
 	}
 	if err == nil {
-		err = p.importerFor(who).Keep(r.Context(), &f.Import)
+		err = p.importerFor(who).SaveSettings(r.Context(), &f.Import)
 	}
 	if err != nil {
 		f.File = ""
@@ -341,7 +341,7 @@ func (p *Pages) ChangeImport(w http.ResponseWriter, r *http.Request, who *sessio
 	if k.kind == desk.ImportedChats || k.kind == desk.ImportedQuestions {
 		applyImportOptions(r, i)
 	}
-	if err := p.importerFor(who).Keep(r.Context(), i); err != nil {
+	if err := p.importerFor(who).SaveSettings(r.Context(), i); err != nil {
 		return err
 	}
 	if do != "import" {

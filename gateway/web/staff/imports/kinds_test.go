@@ -13,7 +13,7 @@ import (
 // Each import page offers every column type of its importer exactly once.
 func TestColumnNames(t *testing.T) {
 	for _, k := range ImportKinds() {
-		names := importer.KindOf(k.kind).Names
+		names := importer.KindOf(k.kind).Headings
 		offered := map[string]bool{}
 		for i := 0; i < len(k.columns); i += 2 {
 			c := k.columns[i]

@@ -117,7 +117,7 @@ func (p *Pages) AddColleague(w http.ResponseWriter, r *http.Request, who *sessio
 	switch {
 	case x.Link == "":
 		return err
-	case !x.OnItsWay():
+	case !x.IsQueued():
 		return p.showColleagues(w, r, who, l, colleaguesData{Link: x.Link, Form: adminops.Person{Role: f.Role}}, nil)
 	}
 	message := member.Name + " was added. An invitation is on its way to " + x.Sent + "."

@@ -77,7 +77,7 @@ func (p *Pages) showPerson(
 		data.Departments = form.DepartmentChoices(rd.DepartmentNames(), data.Form.Departments...)
 		data.Queues = rd.QueueChoices(account)
 		data.State = p.accountState(rd, member)
-		data.Departure = wording.Departure(rd.StaffDeparture(&desk.Staff{Account: account, Disabled: true}))
+		data.Departure = wording.DepartureImpact(rd.StaffDeparture(&desk.Staff{Account: account, Disabled: true}))
 		data.TwoFactor = rd.SecondFactor(account) != nil
 		p.readIdentities(rd, member, &data)
 		return nil
@@ -162,7 +162,7 @@ func (p *Pages) sendInvitation(w http.ResponseWriter, r *http.Request, who *sess
 		why = what + " could not be put into the outbox, so nothing was sent. Here is the link."
 	case err != nil:
 		return p.NothingChanged(w, r, page, err)
-	case invitation.OnItsWay():
+	case invitation.IsQueued():
 		return p.RedirectWithSuccess(w, r, page, what+" is on its way to "+invitation.Sent+".")
 	case invitation.Sent != "":
 		why = what + " is waiting to be emailed to " + invitation.Sent + ", but outgoing email is stalled: " +

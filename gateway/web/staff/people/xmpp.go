@@ -56,11 +56,11 @@ func (p *Pages) SetAddress(w http.ResponseWriter, r *http.Request, who *session.
 	page := "/people/" + member.Account
 	typed := form.Field(r, "address")
 	if r.PostFormValue("refuse") != "" {
-		err := m.DisconnectStaff(r.Context(), member)
+		err := m.UnlinkStaffJID(r.Context(), member)
 		return p.Finish(w, r, page, "Chats for "+member.Name+" don’t go to the library’s XMPP server.", err)
 	}
 
-	address, err := m.ConnectStaff(r.Context(), member, p.deps.Connect.Library, typed)
+	address, err := m.LinkStaffJID(r.Context(), member, p.deps.Connect.Library, typed)
 	if err != nil {
 		return p.showPerson(w, r, who, member.Account, personData{Typed: typed}, err)
 	}

@@ -38,7 +38,7 @@ type confirmEraseData struct {
 	Records uint64 // 0 if the data remains only in the Raft log or in uploads
 	InLog   bool
 	Uploads string
-	Kept    []adminops.KeptItem
+	Kept    []adminops.ErasureKeptItem
 	Warning string
 	Server  string // domain of the library's own XMPP server, if any
 
@@ -50,7 +50,7 @@ type confirmEraseData struct {
 type eraseRequest struct {
 	Form eraseForm
 	What adminops.Erasure
-	Kept []adminops.KeptItem
+	Kept []adminops.ErasureKeptItem
 	adminops.ErasurePreview
 }
 

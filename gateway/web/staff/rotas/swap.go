@@ -143,7 +143,7 @@ func (p *Pages) SwapShift(w http.ResponseWriter, r *http.Request, who *session.I
 		return err
 	}
 	if a.Refused != nil || a.Reply.Seq == 0 {
-		return refuse(form.Invalid(a.OnPage(), "swap").Err())
+		return refuse(form.Invalid(a.ForWeb(), "swap").Err())
 	}
-	return p.RedirectWithSuccess(w, r, rotaPath(r, department), a.OnPage())
+	return p.RedirectWithSuccess(w, r, rotaPath(r, department), a.ForWeb())
 }

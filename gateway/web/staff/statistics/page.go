@@ -124,7 +124,7 @@ func (data *statsData) readRecordsBegin(rd desk.Reader, f desk.StatsFilter) erro
 		return nil
 	}
 
-	first, err := stats.LateStart(rd, stats.Period{First: baseline.First, Last: data.Period.Last}, f.Zone)
+	first, err := stats.FirstQuestionDateIn(rd, stats.Period{First: baseline.First, Last: data.Period.Last}, f.Zone)
 	if !first.IsZero() {
 		data.RecordsBegin = first.Format("2 January 2006")
 	}

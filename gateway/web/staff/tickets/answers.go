@@ -47,7 +47,7 @@ func (p *Pages) SuggestedAnswers(w http.ResponseWriter, r *http.Request, who *se
 		return web.BadRequest("A chat number or a question is required.")
 	}
 
-	found, err := p.Console.Answers(r.Context(), who.Actor, chat, text, q.Get("replies") != "")
+	found, err := p.Console.SuggestedAnswers(r.Context(), who.Actor, chat, text, q.Get("replies") != "")
 	if err != nil {
 		return err
 	}

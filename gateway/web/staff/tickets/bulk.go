@@ -182,7 +182,7 @@ func (p *Pages) TagMany(w http.ResponseWriter, r *http.Request, who *session.Ide
 		return err
 	}
 
-	edit := ticketops.TagTyped(typed)
+	edit := ticketops.TagFromText(typed)
 	if listed {
 		edit = ticketops.Tag([]string{typed}, nil)
 	}

@@ -81,7 +81,7 @@ func (p *Pages) deliveryText(rd desk.Reader, department string, state desk.MailS
 
 // stoppedText describes an entry whose email a change of address has stopped. It returns "" for any other.
 func stoppedText(rd desk.Reader, e *desk.TicketEntry) string {
-	if e.Mail == desk.OutFailed && wording.WasStopped(rd, e.MailID) {
+	if e.Mail == desk.OutFailed && wording.WasMailCancelled(rd, e.MailID) {
 		return "Stopped before sending"
 	}
 	return ""
@@ -95,7 +95,7 @@ func failureBadge(rd desk.Reader, t *desk.Ticket) string {
 
 	newest := rd.Thread(t, desk.PageRequest{}).Rows
 	i := slices.IndexFunc(newest, func(e *desk.TicketEntry) bool { return e.Purpose == desk.MailAnswer && e.Mail == desk.OutFailed })
-	if i >= 0 && wording.WasStopped(rd, newest[i].MailID) {
+	if i >= 0 && wording.WasMailCancelled(rd, newest[i].MailID) {
 		return "Reply stopped"
 	}
 	return "Not delivered"

@@ -92,12 +92,12 @@ func (p *Pages) ClaimMissed(w http.ResponseWriter, r *http.Request, who *session
 		return err
 	}
 	if a.Refused != nil {
-		return p.RedirectWithError(w, r, "/missed", a.OnPage())
+		return p.RedirectWithError(w, r, "/missed", a.ForWeb())
 	}
 	if r.PostFormValue("open") == "board" { // without JavaScript, the form sends another value first
 		return session.Redirect(w, r, fmt.Sprint("/board#chat-", n))
 	}
-	return p.RedirectWithSuccess(w, r, session.ChatURL(n), a.OnPage())
+	return p.RedirectWithSuccess(w, r, session.ChatURL(n), a.ForWeb())
 }
 
 // OpenTicketOfMissed handles POST /missed/{chat}/ticket, which creates a ticket from a missed chat.
@@ -130,9 +130,9 @@ func (p *Pages) DismissMissed(w http.ResponseWriter, r *http.Request, who *sessi
 		return err
 	}
 	if a.Refused != nil || a.Reply.Seq == 0 {
-		return p.RedirectWithError(w, r, "/missed", a.OnPage())
+		return p.RedirectWithError(w, r, "/missed", a.ForWeb())
 	}
-	return p.RedirectWithSuccess(w, r, afterDismissal(n), a.OnPage())
+	return p.RedirectWithSuccess(w, r, afterDismissal(n), a.ForWeb())
 }
 
 // afterDismissal returns the URL of the missed list, with Undo for the chats.
@@ -216,7 +216,7 @@ func (p *Pages) LookUpPage(w http.ResponseWriter, r *http.Request, who *session.
 		}
 
 		data.Name = chat.Name
-		data.Tried = ticketops.ReadRuledOut(rd, n)
+		data.Tried = ticketops.ReadRuledOutAddresses(rd, n)
 		data.Email = triage.NewFollowUp(rd, chat)
 		if ticket, ok := form.Number(r.URL.Query().Get("undone"), 1<<53); ok && ticket != 0 {
 			data.restore(rd, ticket)

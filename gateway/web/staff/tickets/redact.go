@@ -90,7 +90,7 @@ func (p *Pages) Redact(w http.ResponseWriter, r *http.Request, who *session.Iden
 		return p.showRedact(w, r, who, n, form.Invalid(problem.Error(), "word").Err())
 	}
 
-	done := wording.TicketRedacted(result) + choice.Remains(preview)
+	done := wording.TicketRedacted(result) + choice.DescribeRemaining(preview)
 	return p.finish(w, r, cmp.Or(result.Ticket, n), done, err)
 }
 

@@ -57,7 +57,7 @@ func TestBotAsksAndConfirmsWhetherAnswered(t *testing.T) {
 		{"!send", "Status: waiting for patron"},
 		{"!forward estates@uni Any news?", "looks incomplete"},
 	} {
-		if got := tellBot(l, n, step[0]).Written(); !strings.Contains(got, step[1]) {
+		if got := tellBot(l, n, step[0]).ForXMPP(); !strings.Contains(got, step[1]) {
 			t.Errorf("%s = %q, want it to contain %q", step[0], got, step[1])
 		}
 	}

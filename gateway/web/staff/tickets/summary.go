@@ -116,7 +116,7 @@ func (p *Pages) readSummary(rd desk.Reader, t *ticketData) (err error) {
 	t.Flagged = rd.FirstPossibleRepeat(t.Ticket)
 	t.Channel = readChannel(rd, t.Ticket)
 
-	for _, o := range ticketops.Linked(rd, t.Ticket) {
+	for _, o := range ticketops.LinkedTickets(rd, t.Ticket) {
 		t.Linked = append(t.Linked, otherTicket{Ticket: o, Status: statusLabels[o.List()]})
 	}
 

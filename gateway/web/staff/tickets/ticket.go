@@ -530,7 +530,7 @@ func systemEntryText(rd desk.Reader, e *desk.TicketEntry) string {
 	case desk.AssignedToStaff:
 		return "Assigned to " + session.StaffName(rd, e.Target) + "."
 	case "mail-failed":
-		if wording.WasStopped(rd, e.Ref) {
+		if wording.WasMailCancelled(rd, e.Ref) {
 			return "An email was stopped before sending."
 		}
 	case desk.MovedToDepartment:
@@ -568,7 +568,7 @@ func systemEntryText(rd desk.Reader, e *desk.TicketEntry) string {
 		desk.RequesterCorrected: "The patron’s email address was changed to one given in the chat.",
 		desk.RequesterRenamed:   "The patron’s name was changed.",
 		desk.RequesterKept:      fmt.Sprintf("Another email address was given in chat %d.", e.Ref),
-	}[e.What], wording.ForwardNews(e), wording.FirstWords(strings.ReplaceAll(e.What, "-", " "), 80))
+	}[e.What], wording.ForwardUpdate(e), wording.FirstWords(strings.ReplaceAll(e.What, "-", " "), 80))
 }
 
 // finish redirects to the ticket and flashes text, or the reason why the change was rejected.

@@ -71,7 +71,7 @@ func (t *ticketData) readRecipients(rd desk.Reader) {
 func (t *ticketData) listCorrespondents(all []desk.ReplyPerson) {
 	for _, c := range all {
 		x := correspondentView{ReplyPerson: c, Warning: wording.AddressWarning(c.Email, c.Kind)}
-		switch offer := wording.AddressOffer(c.Kind); {
+		switch offer := wording.AddressSuggestion(c.Kind); {
 		case offer != "" && c.Email != t.Address() && !c.Ticked:
 			x.Why = offer
 			t.Offers = true

@@ -11,12 +11,12 @@ import (
 )
 
 // WrittenFor returns the reply box's warning about a draft that could not keep its recipients, or "".
-func (t *ticketData) WrittenFor() string { return wording.DraftWrittenFor(t.Draft) }
+func (t *ticketData) WrittenFor() string { return wording.DraftRecipientsWarning(t.Draft) }
 
 // missedWrittenFor reports whether the posted draft has such a warning, and its page did not show it.
 func (p *Pages) missedWrittenFor(r *http.Request, who *session.Identity, n uint64) (bool, error) {
 	return desk.Get(r.Context(), p.Store, who.Actor, func(rd desk.Reader) bool {
-		warning := wording.DraftWrittenFor(readDraft(rd, n))
+		warning := wording.DraftRecipientsWarning(readDraft(rd, n))
 		return warning != "" && draftVersion(r) != 0 && warning != r.PostFormValue("written-for")
 	})
 }
