@@ -38,10 +38,10 @@ const (
 // Minimum confidence for the first similar question, and for each further suggestion from any source.
 const minSimilarConfidence, minFurtherConfidence = 0.4, 0.45
 
-// Propose returns suggested answers to question, best first. If question is empty, it uses the
+// Suggest returns suggested answers to question, best first. If question is empty, it uses the
 // patron's latest question in the chat or ticket with the given number. Results respect the actor's
 // permissions.
-func (a *AnswerSuggester) Propose(
+func (a *AnswerSuggester) Suggest(
 	ctx context.Context, actor desk.Actor, number uint64, question string,
 ) ([]desk.SuggestedAnswer, error) {
 	questions := []string{question}
@@ -56,8 +56,8 @@ func (a *AnswerSuggester) Propose(
 	return firstAnswered(questions, func(q string) ([]desk.SuggestedAnswer, error) { return a.find(ctx, actor, number, q) })
 }
 
-// ProposeFAQs is like Propose for the patron's question, but only searches the FAQs.
-func (a *AnswerSuggester) ProposeFAQs(ctx context.Context, actor desk.Actor, number uint64) ([]desk.SuggestedAnswer, error) {
+// SuggestFAQs is like Suggest for the patron's question, but only searches the FAQs.
+func (a *AnswerSuggester) SuggestFAQs(ctx context.Context, actor desk.Actor, number uint64) ([]desk.SuggestedAnswer, error) {
 	questions, err := a.patronQuestions(ctx, actor, number)
 	if err != nil {
 		return nil, err

@@ -37,7 +37,7 @@ func (td *testDesk) converse(open *desk.OpenChat, lines ...string) uint64 {
 func (td *testDesk) proposalTexts(account string, number uint64, question string) map[desk.SuggestedAnswerSource][]string {
 	td.t.Helper()
 	td.waitIndexed()
-	found, err := NewAnswerSuggester(td.searcher, td.faqs).Propose(td.t.Context(), desk.StaffActor(account, ""), number, question)
+	found, err := NewAnswerSuggester(td.searcher, td.faqs).Suggest(td.t.Context(), desk.StaffActor(account, ""), number, question)
 	if err != nil {
 		td.t.Fatal(err)
 	}
@@ -88,7 +88,7 @@ func TestProposeSuggestsAnswers(t *testing.T) {
 	if got := f.proposalTexts("ana", waiting, ""); got[desk.SuggestedPastAnswer] == nil {
 		t.Errorf("after a message that asks nothing: %q", got)
 	}
-	_, err := NewAnswerSuggester(f.searcher, f.faqs).Propose(t.Context(), desk.StaffActor("dora", ""), waiting, "")
+	_, err := NewAnswerSuggester(f.searcher, f.faqs).Suggest(t.Context(), desk.StaffActor("dora", ""), waiting, "")
 	if !errors.Is(err, &desk.Error{Code: desk.NotFound}) {
 		t.Errorf("dora asks for a chat that isn't hers: %v", err)
 	}

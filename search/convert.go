@@ -146,12 +146,12 @@ func (a analyzer) addTerms(f *field, text string, script analysis.Script, addWor
 			f.length++
 		}
 		if !t.Stop && script == analysis.Latin && !analysis.HasDigit(t.Word) {
-			addWord(t.Written(text))
+			addWord(t.SurfaceForm(text))
 		}
 
 		a.variants(t, text, addVariant)
 		if before.End > 0 {
-			if compound, ok := a.base.Joined(text, before, t); ok {
+			if compound, ok := a.base.CompoundTerm(text, before, t); ok {
 				variants = append(variants, compound)
 			}
 		}

@@ -142,4 +142,6 @@ func patronKeys(names []string) (out []string) {
 }
 
 // keyTerm returns the case-insensitive index term for a filter value.
-func keyTerm(key, value string) string { return key + "=" + strings.ToLower(analysis.Clip(value)) }
+func keyTerm(key, value string) string {
+	return key + "=" + strings.ToLower(analysis.TruncateTerm(value))
+}

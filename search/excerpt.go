@@ -38,7 +38,7 @@ func excerpt(a analyzer, queryTerms map[string]bool, text string, size int) desk
 		if i == 0 || (tokens[i-1].End+len(" ") >= t.Start && head[t.Start-1] != '-') {
 			continue
 		}
-		if compound, ok := a.base.Joined(head, tokens[i-1], t); ok {
+		if compound, ok := a.base.CompoundTerm(head, tokens[i-1], t); ok {
 			add(tokens[i-1].Start, t.End, compound)
 		}
 	}

@@ -44,7 +44,7 @@ func withoutExclusions(q query.Query, text string) string {
 	text = strings.NewReplacer("“", `"`, "”", `"`).Replace(text)
 	rewritten := negation.ReplaceAllStringFunc(text, func(match string) string {
 		m := negation.FindStringSubmatch(match)
-		operand, _ := query.Parse(m[2]).Mended()
+		operand, _ := query.Parse(m[2]).WithCorrectedFilters()
 		switch {
 		case len(operand.Clauses)+len(operand.AnyOf) == 0: // a phrase that is not negated, or a filter
 			return match

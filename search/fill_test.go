@@ -87,14 +87,14 @@ func TestIndexServesWhileItFills(t *testing.T) {
 
 	assertProgress := func(want string) {
 		t.Helper()
-		page, err := td.searcher.Find(t.Context(), ana, "ordinary", Options{})
+		page, err := td.searcher.Search(t.Context(), ana, "ordinary", Options{})
 		if err != nil || !strings.Contains(fmt.Sprint(page.Remarks), want) {
 			t.Errorf("got remarks %q, %v; want %q", page.Remarks, err, want)
 		}
 
 		search := desk.OpenedSearch{Text: "ordinary"}
 		search.To = math.MaxInt64
-		page, err = td.searcher.FindOpened(t.Context(), search)
+		page, err = td.searcher.SearchOpened(t.Context(), search)
 		if err != nil || !page.Partial || !strings.Contains(fmt.Sprint(page.Remarks), want) {
 			t.Errorf("API: got %+v, %v; want a partial result with %q", page, err, want)
 		}
@@ -151,7 +151,7 @@ func TestSearchesReportLaggingIndex(t *testing.T) {
 	search.To = math.MaxInt64
 	for timeout, want := range map[time.Duration]bool{0: true, time.Minute: false} {
 		td.searcher.catchUpTimeout = timeout
-		page, err := td.searcher.FindOpened(t.Context(), search)
+		page, err := td.searcher.SearchOpened(t.Context(), search)
 		if err != nil || slices.Contains(page.Remarks, laggingRemark) != want {
 			t.Errorf("timeout %v: got %+v, %v, want the remark = %t", timeout, page, err, want)
 		}

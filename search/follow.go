@@ -109,9 +109,9 @@ func (f *Indexer) waitFor(ctx context.Context, filled func(*fillState) bool) {
 	}
 }
 
-// Forget catches up, then purges everything deleted so far from the index files and the stemmers'
+// PurgeDeleted catches up, then purges everything deleted so far from the index files and the stemmers'
 // caches. It rewrites the affected shards, which is too expensive to do on every change.
-func (f *Indexer) Forget(ctx context.Context) error {
+func (f *Indexer) PurgeDeleted(ctx context.Context) error {
 	at, err := f.cursor(ctx)
 	if err != nil {
 		return err

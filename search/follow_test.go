@@ -120,7 +120,7 @@ func (td *testDesk) waitIndexed() {
 func (td *testDesk) find(account, text string) (out []uint64) {
 	td.t.Helper()
 	td.waitIndexed()
-	page, err := td.searcher.Find(context.Background(), desk.StaffActor(account, ""), text, Options{})
+	page, err := td.searcher.Search(context.Background(), desk.StaffActor(account, ""), text, Options{})
 	if err != nil {
 		td.t.Fatal(err)
 	}
@@ -326,7 +326,7 @@ func TestForgetClearsStemCaches(t *testing.T) {
 		l.Stem("xylophonists")
 	}
 
-	if err := td.follower.Forget(t.Context()); err != nil {
+	if err := td.follower.PurgeDeleted(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	td.stop()
@@ -349,7 +349,7 @@ func (td *testDesk) assertPurged(remove func(td *testDesk)) {
 	if got := td.find("ana", "xylophonist77"); got != nil {
 		t.Errorf("found %v", got)
 	}
-	if err := td.follower.Forget(t.Context()); err != nil {
+	if err := td.follower.PurgeDeleted(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 
@@ -402,9 +402,9 @@ func TestFindWaitsForRecentChanges(t *testing.T) {
 	for i := range 5 {
 		word := fmt.Sprintf("marvel%d", i)
 		f.do(patron, &desk.PostChatMessage{Chat: 1, ID: word, Kind: desk.TextMessage, Text: "About " + word})
-		page, err := f.searcher.Find(t.Context(), desk.StaffActor("ana", ""), word, Options{})
+		page, err := f.searcher.Search(t.Context(), desk.StaffActor("ana", ""), word, Options{})
 		if err != nil || len(page.Hits) != 1 {
-			t.Errorf("Find(%q) = %+v, %v, want 1 hit", word, page.Hits, err)
+			t.Errorf("Search(%q) = %+v, %v, want 1 hit", word, page.Hits, err)
 		}
 	}
 }

@@ -164,7 +164,7 @@ func (a analyzer) stemTerms(t analysis.Token, text string) (terms []string) {
 			continue
 		}
 
-		key := stemKey{l, t.Script, t.Word, t.Written(text)}
+		key := stemKey{l, t.Script, t.Word, t.SurfaceForm(text)}
 		terms = append(terms, a.stems.get(key, func() (prefixed []string) {
 			for _, stem := range l.Stems(t, text) {
 				prefixed = append(prefixed, stemPrefix(l.Code)+stem)

@@ -63,7 +63,7 @@ func (f *Searcher) interpret(ctx context.Context, d nameDirectory, text string) 
 		}
 	}
 
-	q, remarks = d.parse(text).Mended()
+	q, remarks = d.parse(text).WithCorrectedFilters()
 	q.Filters = d.resolve(q.Filters)
 	for i, group := range q.AnyOf {
 		q.AnyOf[i].Filters = d.resolve(group.Filters)

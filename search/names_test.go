@@ -29,7 +29,7 @@ func TestDateExpressionsBecomeFilters(t *testing.T) {
 	f.chat()
 	f.do(ana, &desk.PostChatMessage{Chat: 1, Kind: desk.TextMessage, Text: "The globe is from March 2001."})
 	f.waitIndexed()
-	page, err := f.searcher.Find(t.Context(), ana, "atlas", Options{})
+	page, err := f.searcher.Search(t.Context(), ana, "atlas", Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -38,7 +38,7 @@ func TestDateExpressionsBecomeFilters(t *testing.T) {
 	for text, want := range map[string]struct{ found, remarks int }{
 		"atlas " + at.Format("January 2006"): {1, 1}, "atlas last month": {0, 1}, "globe march 2001": {1, 0},
 	} {
-		page, err := f.searcher.Find(t.Context(), ana, text, Options{Now: at})
+		page, err := f.searcher.Search(t.Context(), ana, text, Options{Now: at})
 		if err != nil || len(page.Hits) != want.found || len(page.Remarks) != want.remarks {
 			t.Errorf("%s: %d found, %q, %v", text, len(page.Hits), page.Remarks, err)
 		}
@@ -58,7 +58,7 @@ func TestFAQsAreFoundBesideChats(t *testing.T) {
 
 	f.waitIndexed()
 	for text, want := range map[string]string{"renew a book": "renew", "renew a book is:open": "", "zebra": ""} {
-		page, err := f.searcher.Find(t.Context(), ana, text, Options{})
+		page, err := f.searcher.Search(t.Context(), ana, text, Options{})
 		var got []string
 		for _, q := range page.FAQs {
 			got = append(got, q.Slug)
@@ -91,7 +91,7 @@ func TestFindKeepsRelatedFAQs(t *testing.T) {
 		{"password", "Wi-Fi", false},
 		{"scan", "library card", false},
 	} {
-		page, err := f.searcher.Find(t.Context(), ana, tc.text, Options{})
+		page, err := f.searcher.Search(t.Context(), ana, tc.text, Options{})
 		got := slices.ContainsFunc(page.FAQs, func(h desk.FAQHit) bool { return strings.Contains(h.Question.Text, tc.title) })
 		if err != nil || got != tc.listed {
 			t.Errorf("%s: got %v, %v, want %q listed: %t", tc.text, page.FAQs, err, tc.title, tc.listed)
@@ -106,7 +106,7 @@ func TestWordsInDifferentMessagesAreShown(t *testing.T) {
 	f.do(ana, &desk.PostChatMessage{Chat: 1, Kind: desk.TextMessage, Text: "It stands upstairs."})
 	f.do(ana, &desk.CloseChat{Chat: 1, Tags: []string{"renewals"}})
 	f.waitIndexed()
-	page, err := f.searcher.Find(t.Context(), ana, "globe upstairs tag:renewals", Options{})
+	page, err := f.searcher.Search(t.Context(), ana, "globe upstairs tag:renewals", Options{})
 	if err != nil || len(page.Hits) != 1 || page.Relaxed {
 		t.Fatalf("got %+v, %v, want 1 exact hit", page, err)
 	}

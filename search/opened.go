@@ -14,10 +14,10 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// FindOpened searches chats or tickets for API clients: newest match first, without falling back to
+// SearchOpened searches chats or tickets for API clients: newest match first, without falling back to
 // related words or partial matches. Hits have only a Number, and the caller checks permissions. The
 // result is Partial while the index is being built.
-func (f *Searcher) FindOpened(ctx context.Context, x desk.OpenedSearch) (page desk.SearchResults, err error) {
+func (f *Searcher) SearchOpened(ctx context.Context, x desk.OpenedSearch) (page desk.SearchResults, err error) {
 	if cursor := parsePageCursor(x.Cursor); x.Cursor != "" && (cursor == nil || cursor.id == "") {
 		return page, &desk.Error{Code: desk.Invalid, Field: desk.FieldCursor}
 	}

@@ -35,7 +35,7 @@ type Options struct {
 	Zone    *time.Location
 	Timeout time.Duration // default 2 s; on expiry the result is Partial
 
-	Questions int // for Searcher.Find; see desk.SearchOptions
+	Questions int // for Searcher.Search; see desk.SearchOptions
 
 	period *desk.OpenedFilter // if set, only conversations opened within its From and To
 

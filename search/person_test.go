@@ -68,7 +68,7 @@ func TestCorrectionsShowNothingOfOtherDepartments(t *testing.T) {
 	f.do(patron, &desk.OpenChat{ID: "1", Department: "reference", Question: "I am Zoltanovich", Node: "n0"})
 	f.waitIndexed()
 	for account, want := range map[string]int{"ana": 1, "dora": 0} {
-		page, err := f.searcher.Find(t.Context(), desk.StaffActor(account, ""), "zoltanovitch", Options{})
+		page, err := f.searcher.Search(t.Context(), desk.StaffActor(account, ""), "zoltanovitch", Options{})
 		if err != nil || len(page.Remarks) != want {
 			t.Errorf("%s: corrected %v, %v", account, page.Remarks, err)
 		}

@@ -342,7 +342,7 @@ func (p *planner) addCompounds(clauses []query.Clause) {
 	text := strings.Join(words, " ")
 	tokens := p.tokensIn(p.lang, text)
 	for i := 1; i < len(tokens); i++ {
-		term, ok := p.index.langs[0].Joined(text, tokens[i-1], tokens[i])
+		term, ok := p.index.langs[0].CompoundTerm(text, tokens[i-1], tokens[i])
 		if !ok {
 			continue
 		}

@@ -24,7 +24,7 @@ func (f *Searcher) addQuestions(ctx context.Context, actor desk.Actor, q query.Q
 		return nil
 	}
 
-	timed, dates := q.Timed(opts.Now.In(opts.Zone))
+	timed, dates := q.WithDateFilters(opts.Now.In(opts.Zone))
 	hits, capped, err := f.scanQuestions(ctx, actor, timed, opts)
 	if err == nil && len(hits) == 0 && len(dates) > 0 { // the date may be the subject
 		hits, capped, err = f.scanQuestions(ctx, actor, q, opts)

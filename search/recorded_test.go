@@ -37,7 +37,7 @@ func TestFindRecordedQuestions(t *testing.T) {
 
 	find := func(text string) desk.SearchResults {
 		t.Helper()
-		page, err := td.searcher.Find(t.Context(), ana, text, Options{Questions: 10, Now: now.Std()})
+		page, err := td.searcher.Search(t.Context(), ana, text, Options{Questions: 10, Now: now.Std()})
 		if err != nil {
 			t.Fatal(err)
 		}

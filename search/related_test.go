@@ -22,7 +22,7 @@ func TestRelatedWordsExpandSparseResults(t *testing.T) {
 		if got := f.find(account, text); !cmp.Equal(got, want) {
 			t.Errorf("%s: found %v, want %v", text, got, want)
 		}
-		page, err := f.searcher.Find(t.Context(), desk.StaffActor(account, ""), text, Options{})
+		page, err := f.searcher.Search(t.Context(), desk.StaffActor(account, ""), text, Options{})
 		if err != nil || !cmp.Equal(page.Remarks, remarks) {
 			t.Errorf("%s: remarks %q, want %q (%v)", text, page.Remarks, remarks, err)
 		}

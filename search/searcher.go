@@ -52,8 +52,8 @@ func (f *Searcher) catchUp(ctx context.Context) bool {
 	return ctx.Err() == nil
 }
 
-// Find searches the chats and tickets that actor may read, and the FAQs.
-func (f *Searcher) Find(
+// Search searches the chats and tickets that actor may read, and the FAQs.
+func (f *Searcher) Search(
 	ctx context.Context, actor desk.Actor, text string, opts Options,
 ) (page desk.SearchResults, err error) {
 	ctx = ForRequest(ctx)
@@ -168,7 +168,7 @@ func (f *Searcher) Find(
 // match. If only the literal query has exact matches, it returns those instead. So it does with the
 // partial matches of a sentence, where "yesterday" is the patron's word.
 func (f *Searcher) search(ctx context.Context, q *query.Query, page *desk.SearchResults, opts Options) (Result, error) {
-	timed, remarks := q.Timed(opts.Now.In(opts.Zone))
+	timed, remarks := q.WithDateFilters(opts.Now.In(opts.Zone))
 	res, err := f.index.Search(ctx, timed, opts)
 	if err == nil && len(remarks) > 0 && !res.Exact {
 		isSentence := len(timed.Clauses) > sentenceWords

@@ -16,7 +16,7 @@ import (
 func (td *testDesk) page(text string, kinds ...Kind) desk.SearchResults {
 	td.t.Helper()
 	td.waitIndexed()
-	page, err := td.searcher.Find(td.t.Context(), ana, text, Options{Kinds: kinds})
+	page, err := td.searcher.Search(td.t.Context(), ana, text, Options{Kinds: kinds})
 	if err != nil {
 		td.t.Fatal(err)
 	}
@@ -79,12 +79,12 @@ func TestFindPatronByPart(t *testing.T) {
 		search := desk.OpenedSearch{Text: tc.text}
 		search.Departments = []string{"reference"}
 		search.To = math.MaxInt64
-		page, err := td.searcher.FindOpened(t.Context(), search)
+		page, err := td.searcher.SearchOpened(t.Context(), search)
 		if got := sortedNumbers(page); err != nil || got != tc.api {
 			t.Errorf("%s: the API found %q, %v; want %q", tc.text, got, err, tc.api)
 		}
 
-		page, err = td.searcher.Find(t.Context(), desk.StaffActor("dora", ""), tc.text, Options{})
+		page, err = td.searcher.Search(t.Context(), desk.StaffActor("dora", ""), tc.text, Options{})
 		if err != nil || page.Total > 0 || strings.Contains(fmt.Sprint(page.Remarks), "part of a name") {
 			t.Errorf("%s: another department got %+v, %v; want nothing", tc.text, page, err)
 		}
@@ -281,7 +281,7 @@ func TestProposeListsClosestFAQs(t *testing.T) {
 		"Hi, can anyone help? I have a question": nil,
 		"xyzzy plugh":                            nil,
 	} {
-		found, err := NewAnswerSuggester(td.searcher, td.faqs).Propose(t.Context(), ana, 0, question)
+		found, err := NewAnswerSuggester(td.searcher, td.faqs).Suggest(t.Context(), ana, 0, question)
 		var weak []bool
 		for _, p := range found {
 			weak = append(weak, p.Weak)

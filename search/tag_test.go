@@ -27,7 +27,7 @@ func TestFindRenamedTags(t *testing.T) {
 
 	assertFinds := func(text string, questions int, want ...uint64) desk.SearchResults {
 		t.Helper()
-		page, err := f.searcher.Find(t.Context(), admin, text, Options{Questions: 5, Facets: []string{"tag"}})
+		page, err := f.searcher.Search(t.Context(), admin, text, Options{Questions: 5, Facets: []string{"tag"}})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -52,7 +52,7 @@ func TestFindRenamedTags(t *testing.T) {
 		t.Errorf("got facets %v, want %v", facets, want)
 	}
 
-	page, err := f.searcher.FindOpened(t.Context(), desk.OpenedSearch{
+	page, err := f.searcher.SearchOpened(t.Context(), desk.OpenedSearch{
 		Text: "tag:fines", Tickets: true, OpenedFilter: desk.OpenedFilter{Departments: []string{"reference"}, To: 1 << 62},
 	})
 	if err != nil || len(page.Hits) != 2 {

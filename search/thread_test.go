@@ -53,7 +53,7 @@ func (td *testDesk) assertRemoves(remove func(), words ...string) {
 
 	remove()
 	td.waitForFiles()
-	if err := td.follower.Forget(td.t.Context()); err != nil {
+	if err := td.follower.PurgeDeleted(td.t.Context()); err != nil {
 		td.t.Fatal(err)
 	}
 	assertStored(false)
@@ -155,7 +155,7 @@ func TestRatingsFollowPerPersonStatistics(t *testing.T) {
 			"rating:2": true, "has:rating": true, "stars:<3": true, "zebra OR rating:2": true,
 			"atlas -brusque": false, `atlas -"very brusque"`: false, "-rating:2": false, "-has:rating": false,
 		} {
-			page, err := td.searcher.Find(t.Context(), desk.StaffActor(account, ""), text, Options{})
+			page, err := td.searcher.Search(t.Context(), desk.StaffActor(account, ""), text, Options{})
 			if want := ifSeen == sees; err != nil || (page.Total > 0) != want {
 				t.Errorf("%s searches %s: got %d results, %v; want a result: %v", account, text, page.Total, err, want)
 			}
@@ -172,7 +172,7 @@ func TestRatingsFollowPerPersonStatistics(t *testing.T) {
 		search := desk.OpenedSearch{Text: text}
 		search.Departments = []string{"reference"}
 		search.To = math.MaxInt64
-		if page, err := td.searcher.FindOpened(t.Context(), search); err != nil || len(page.Hits) != want {
+		if page, err := td.searcher.SearchOpened(t.Context(), search); err != nil || len(page.Hits) != want {
 			t.Errorf("API search for %s: got %d hits, %v; want %d", text, len(page.Hits), err, want)
 		}
 	}

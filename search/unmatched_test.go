@@ -28,7 +28,7 @@ func TestUnmatchedFilterIsNamed(t *testing.T) {
 			want = "“" + tc.filter + "” matches no chat or ticket that you can see."
 		}
 
-		page, err := f.searcher.Find(t.Context(), desk.StaffActor(tc.account, ""), tc.text, Options{})
+		page, err := f.searcher.Search(t.Context(), desk.StaffActor(tc.account, ""), tc.text, Options{})
 		if got := strings.Join(page.Remarks, " "); err != nil || got != want {
 			t.Errorf("%s: got %q, %v; want %q", tc.text, got, err, want)
 		}

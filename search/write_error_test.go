@@ -56,7 +56,7 @@ func TestFindSaysThatTheIndexIsBeingBuilt(t *testing.T) {
 	td := newTestDesk(t)
 	unstarted := NewIndexer(td.index, td.faqs, td.Store, "n0", slog.New(slog.DiscardHandler))
 	for follower, want := range map[*Indexer]bool{td.follower: false, unstarted: true} {
-		page, err := NewSearcher(follower).Find(t.Context(), ana, "atlas", Options{})
+		page, err := NewSearcher(follower).Search(t.Context(), ana, "atlas", Options{})
 		if err != nil {
 			t.Fatal(err)
 		}

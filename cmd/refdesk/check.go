@@ -39,7 +39,7 @@ func runCheck(ctx context.Context, in *invocation) error {
 
 	file := cmp.Or(strings.Join(names, ""), in.configFile)
 	if setup.HasDesk(file) {
-		file = setup.ConfigIn(file)
+		file = setup.ConfigFileIn(file)
 	}
 
 	var notes []string

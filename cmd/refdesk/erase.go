@@ -51,7 +51,7 @@ func runErase(ctx context.Context, in *invocation) error {
 	if found.Warning != "" {
 		fmt.Fprintln(in.stderr, found.Warning)
 	}
-	if found.Nothing() {
+	if found.IsEmpty() {
 		return errors.New("there is nothing to erase: no data matches, or it has already been erased")
 	}
 

@@ -41,7 +41,7 @@ func publicNameOf(name, hosts string) string {
 	for line := range strings.Lines(name + "\n" + hosts) {
 		line, _, _ = strings.Cut(line, "#")
 		for _, word := range strings.Fields(strings.ToLower(line)) {
-			if strings.HasPrefix(word, short+".") && config.IsHost(word) && config.Public(word) {
+			if strings.HasPrefix(word, short+".") && config.IsHost(word) && config.IsPublicHost(word) {
 				return word
 			}
 		}

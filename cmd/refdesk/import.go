@@ -85,7 +85,7 @@ func (c importCommand) run(ctx context.Context, in *invocation) error {
 		check = c.flags(in, &a)
 	}
 
-	f, err := in.importFlags(adminapi.ImportNames(c.kind), c.fileHint)
+	f, err := in.importFlags(adminapi.ImportHeadings(c.kind), c.fileHint)
 	if err != nil {
 		return err
 	}

@@ -158,7 +158,7 @@ func (q *initQuestions) askHost(ctx context.Context) error {
 
 	host, err := q.prompter.ask(ctx, "Which name?", defaultHost, func(s string) (string, string) {
 		host, problem := parseHost(s)
-		if problem == "" && q.Access == setup.Direct && !q.hasCustomCA() && !config.Public(host) {
+		if problem == "" && q.Access == setup.Direct && !q.hasCustomCA() && !config.IsPublicHost(host) {
 			problem = "Let's Encrypt won't issue a certificate for " + host + ", because the name can't be reached from the Internet. Type another one."
 		}
 		return host, problem

@@ -62,7 +62,7 @@ func (q *initQuestions) shouldOfferACME() bool {
 	case !strings.EqualFold("https://"+c.Desk.Domain, q.URL):
 		return false // the proxy doesn't pass on the challenges for another name
 	}
-	return q.hasCustomCA() || config.Public(c.Desk.Domain)
+	return q.hasCustomCA() || config.IsPublicHost(c.Desk.Domain)
 }
 
 // askACME leaves tls.cert alone, because the desk serves that file until the order succeeds.

@@ -301,7 +301,7 @@ func pasteRedirectURL(ctx context.Context, in *invocation, page string) (state a
 		desk.PastedRedirect)
 
 	address := in.readLine("Your browser will report that it can't open localhost. Paste the URL from its address bar here: ")
-	err = in.call(ctx, "mail pasted", adminapi.MailPasted{Address: address}, &state)
+	err = in.call(ctx, "mail pasted", adminapi.MailRedirectArgs{Address: address}, &state)
 	return state, err
 }
 

@@ -27,12 +27,12 @@ func (in *invocation) nodeFlags() {
 
 	in.flags.Func("dir", dirUsage, func(dir string) error {
 		in.dirFlag = dir
-		in.dir = setup.DataIn(dir)
+		in.dir = setup.DataDirIn(dir)
 		if in.dir == dir && setup.HasDesk(dir) { // desk.dir points elsewhere
-			in.dir = dataDirOf(setup.ConfigIn(dir))
+			in.dir = dataDirOf(setup.ConfigFileIn(dir))
 		}
 		if !in.given("c") {
-			in.configFile = setup.ConfigIn(dir)
+			in.configFile = setup.ConfigFileIn(dir)
 		}
 		return nil
 	})

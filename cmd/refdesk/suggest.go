@@ -16,7 +16,7 @@ import (
 
 // suggest returns a suffix for an error message that names the choice closest to a typo, or "".
 func suggest(typo string, choices []string) string {
-	return didYouMean("", config.Nearest(strings.ToLower(typo), choices))
+	return didYouMean("", config.ClosestName(strings.ToLower(typo), choices))
 }
 
 // suggestCommand is like suggest, for an unknown top-level command. A word that the help uses is no
@@ -62,7 +62,7 @@ const exportOnePatron = "refdesk export --person ADDRESS FILE for one patron"
 // suggestSubcommand is like suggest, for an unknown subcommand of parent.
 func suggestSubcommand(parent, word string, choices []string) string {
 	missing := slices.Sorted(maps.Keys(alternatives[parent]))
-	name := config.Nearest(strings.ToLower(word), slices.Concat(choices, missing))
+	name := config.ClosestName(strings.ToLower(word), slices.Concat(choices, missing))
 	if alternative := alternatives[parent][name]; alternative != "" {
 		return " (use " + alternative + ")"
 	}
@@ -86,7 +86,7 @@ func (in *invocation) suggestFlag(err error) string {
 
 	var names []string
 	in.flags.VisitAll(func(f *flag.Flag) { names = append(names, f.Name) })
-	return didYouMean("--", config.Nearest(strings.ToLower(typo), names))
+	return didYouMean("--", config.ClosestName(strings.ToLower(typo), names))
 }
 
 func didYouMean(prefix, name string) string {

@@ -15,12 +15,12 @@ import (
 
 // AnswerSuggester suggests answers to a patron's question. Package search implements it.
 type AnswerSuggester interface {
-	// Propose returns the matching answers that the actor may read, best first. If question is
+	// Suggest returns the matching answers that the actor may read, best first. If question is
 	// empty, it uses the last question in the chat or ticket with the given number, and returns
 	// NotFound if the actor may not read that.
-	Propose(ctx context.Context, actor desk.Actor, number uint64, question string) ([]desk.SuggestedAnswer, error)
-	// ProposeFAQs returns the closest FAQs to the patron's question in a chat or ticket, best first.
-	ProposeFAQs(ctx context.Context, actor desk.Actor, number uint64) ([]desk.SuggestedAnswer, error)
+	Suggest(ctx context.Context, actor desk.Actor, number uint64, question string) ([]desk.SuggestedAnswer, error)
+	// SuggestFAQs returns the closest FAQs to the patron's question in a chat or ticket, best first.
+	SuggestFAQs(ctx context.Context, actor desk.Actor, number uint64) ([]desk.SuggestedAnswer, error)
 }
 
 // SuggestedAnswers returns suggested answers, ready to send: FAQs as plain text, saved replies with their
@@ -85,7 +85,7 @@ func dedupeReplies(all []desk.SuggestedAnswer) []desk.SuggestedAnswer {
 func (cc *commandContext) answers(number uint64, question string, maxReplies int) (all []desk.SuggestedAnswer) {
 	inv := cc.invocationFor(number)
 	if cc.opts.Answers != nil && cc.err == nil {
-		all, cc.err = cc.opts.Answers.Propose(cc.ctx, cc.in.Actor, number, question)
+		all, cc.err = cc.opts.Answers.Suggest(cc.ctx, cc.in.Actor, number, question)
 	}
 
 	replies := cc.localizedReplies(inv)

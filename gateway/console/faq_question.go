@@ -15,7 +15,7 @@ func (cc *commandContext) questionFAQs(number uint64) (hits []desk.FAQHit) {
 		return nil
 	}
 
-	found, err := cc.opts.Answers.ProposeFAQs(cc.ctx, cc.in.Actor, number)
+	found, err := cc.opts.Answers.SuggestFAQs(cc.ctx, cc.in.Actor, number)
 	cc.err = desk.IgnoreHidden(err)
 	for _, p := range found {
 		hits = append(hits, desk.FAQHit{

@@ -14,7 +14,7 @@ type proposedFAQs struct {
 	found []desk.SuggestedAnswer
 }
 
-func (p proposedFAQs) ProposeFAQs(context.Context, desk.Actor, uint64) ([]desk.SuggestedAnswer, error) {
+func (p proposedFAQs) SuggestFAQs(context.Context, desk.Actor, uint64) ([]desk.SuggestedAnswer, error) {
 	return p.found, nil
 }
 

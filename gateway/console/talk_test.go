@@ -149,7 +149,7 @@ func (fakeFAQs) StaffFAQs(context.Context, desk.Actor, uint64, string) ([]desk.F
 // fakeAnswers suggests the same answers for every question that doesn't contain "nothing".
 type fakeAnswers []desk.SuggestedAnswer
 
-func (a fakeAnswers) Propose(_ context.Context, _ desk.Actor, number uint64, question string) ([]desk.SuggestedAnswer, error) {
+func (a fakeAnswers) Suggest(_ context.Context, _ desk.Actor, number uint64, question string) ([]desk.SuggestedAnswer, error) {
 	if strings.Contains(question, "nothing") {
 		return nil, nil
 	}
@@ -159,7 +159,7 @@ func (a fakeAnswers) Propose(_ context.Context, _ desk.Actor, number uint64, que
 	return slices.Clone(a), nil
 }
 
-func (fakeAnswers) ProposeFAQs(context.Context, desk.Actor, uint64) ([]desk.SuggestedAnswer, error) {
+func (fakeAnswers) SuggestFAQs(context.Context, desk.Actor, uint64) ([]desk.SuggestedAnswer, error) {
 	return nil, nil
 }
 

@@ -42,7 +42,7 @@ func (l *Language) Stems(t Token, text string) []string {
 	}
 
 	if stemmer := fullStemmers[l.Code]; stemmer != nil {
-		full := Fold(stemmer(t.Written(text)))
+		full := Fold(stemmer(t.SurfaceForm(text)))
 		if full != stems[0] && len(full) >= minStemLength {
 			stems = append(stems, full)
 		}

@@ -28,10 +28,10 @@ func Dehyphenate(text string) string {
 	return lineEndHyphen.ReplaceAllString(text, "")
 }
 
-// Joined returns the compound term for two adjacent tokens that may also be written as one word:
+// CompoundTerm returns the compound term for two adjacent tokens that may also be written as one word:
 // "Wi-Fi", "e book", "log in", or a word hyphenated at a line break. A stop word is joined only
 // across a hyphen or as a verb particle.
-func (l *Language) Joined(text string, a, b Token) (term string, ok bool) {
+func (l *Language) CompoundTerm(text string, a, b Token) (term string, ok bool) {
 	if a.Script != Latin || b.Script != Latin {
 		return "", false
 	}

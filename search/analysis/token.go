@@ -35,8 +35,8 @@ type Token struct {
 	Start, End int // byte offsets in the original text
 }
 
-// Written returns the token as it appears in text, lowercased but with its accents.
-func (t Token) Written(text string) string {
+// SurfaceForm returns the token as it appears in text, lowercased but with its accents.
+func (t Token) SurfaceForm(text string) string {
 	raw := unescape(text[t.Start:t.End])
 	if len(raw) != len(t.Word) && len(raw) <= maxTerm && !strings.ContainsFunc(raw, IsApostrophe) {
 		return strings.ToLower(raw)
@@ -242,8 +242,8 @@ var specialFolds = map[rune]string{
 	'ß': "ss", 'æ': "ae", 'œ': "oe", 'ø': "o", 'ł': "l", 'đ': "d", 'ð': "d", 'þ': "th", 'ı': "i", 'ς': "σ",
 }
 
-// Clip truncates a value that is indexed as a single term, such as a tag.
-func Clip(s string) string { return desk.CutBytes(strings.ToValidUTF8(s, "\ufffd"), maxTerm) }
+// TruncateTerm truncates a value that is indexed as a single term, such as a tag.
+func TruncateTerm(s string) string { return desk.CutBytes(strings.ToValidUTF8(s, "\ufffd"), maxTerm) }
 
 // MarkScripts sets seen[s] for each script s that occurs in text.
 func MarkScripts(text string, seen *[Scripts]bool) {

@@ -111,7 +111,7 @@ func (e embedder) embed(text string) (out []word) {
 			t.Word = shelfMark
 			t.Stop = false
 		} else if i+1 < len(tokens) && meaning.IsEnglish(t.Word+tokens[i+1].Word) {
-			if _, ok := e.language.Joined(text, t, tokens[i+1]); ok {
+			if _, ok := e.language.CompoundTerm(text, t, tokens[i+1]); ok {
 				i++
 				t.Word += tokens[i].Word
 				t.Stop = false

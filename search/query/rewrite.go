@@ -44,11 +44,11 @@ var (
 	nonFilterPrefixes = strings.Fields("doi isbn issn pmid oclc arxiv urn mailto xmpp re fw fwd aw")
 )
 
-// Mended returns the query with unknown filters replaced by their likely equivalents, such as
+// WithCorrectedFilters returns the query with unknown filters replaced by their likely equivalents, such as
 // is:ticket for type:ticket. The remarks tell the user how each unknown filter was handled.
-func (q Query) Mended() (out Query, remarks []string) {
+func (q Query) WithCorrectedFilters() (out Query, remarks []string) {
 	for _, group := range q.AnyOf {
-		mended, more := group.Mended()
+		mended, more := group.WithCorrectedFilters()
 		out.AnyOf = append(out.AnyOf, mended)
 		remarks = append(remarks, more...)
 	}
@@ -148,14 +148,14 @@ var prepositions = map[string]Key{
 	"since": Since, "before": Before, "after": After,
 }
 
-// minYear is the earliest year that Timed turns into a filter. An earlier date such as "March 1918"
+// minYear is the earliest year that WithDateFilters turns into a filter. An earlier date such as "March 1918"
 // is the subject of a chat, not its date.
 const minYear = 1995
 
-// Timed returns the query with date expressions such as "last week" replaced by filters, and a
+// WithDateFilters returns the query with date expressions such as "last week" replaced by filters, and a
 // remark for the user about each. Future periods stay search words. Dates are interpreted in now's
 // location.
-func (q Query) Timed(now time.Time) (out Query, remarks []string) {
+func (q Query) WithDateFilters(now time.Time) (out Query, remarks []string) {
 	out.Filters = slices.Clone(q.Filters)
 	out.AnyOf = slices.Clone(q.AnyOf)
 	words := make([]string, len(q.Clauses))

@@ -53,7 +53,7 @@ func TestDateExpressions(t *testing.T) {
 		"silent spring":                      "silent spring",
 		"31 february 2026":                   "31 2026-02-01..2026-03-01",
 	} {
-		q, _ := Parse(in).Timed(now)
+		q, _ := Parse(in).WithDateFilters(now)
 		got := Query{Clauses: q.Clauses}.String()
 		for _, f := range q.Filters {
 			from, to := f.Span(now, zone)
@@ -65,10 +65,10 @@ func TestDateExpressions(t *testing.T) {
 		}
 	}
 
-	if _, said := Parse("last spring").Timed(now); len(said) != 1 || !strings.Contains(said[0], "1 March to 31 May 2026") {
+	if _, said := Parse("last spring").WithDateFilters(now); len(said) != 1 || !strings.Contains(said[0], "1 March to 31 May 2026") {
 		t.Errorf("said %q", said)
 	}
-	if q, said := Parse("maps on 03/04/2026").Timed(now); len(q.Filters) > 0 || len(said) != 1 || !strings.Contains(said[0], "during:2026-04-03 or") {
+	if q, said := Parse("maps on 03/04/2026").WithDateFilters(now); len(q.Filters) > 0 || len(said) != 1 || !strings.Contains(said[0], "during:2026-04-03 or") {
 		t.Errorf("a date with two readings: %v, %q", q, said)
 	}
 }
@@ -88,7 +88,7 @@ func TestUnknownFilters(t *testing.T) {
 		{"colour:red", "colour:red", "Filters are tag: dept:"},
 		{"doi:10.1000/182 https://library.example Note: 10:30", "doi:10.1000/182 https://library.example Note: 10:30", ""},
 	} {
-		q, remarks := Parse(tc.in).Mended()
+		q, remarks := Parse(tc.in).WithCorrectedFilters()
 		if said := strings.Join(remarks, " "); q.String() != tc.want || !strings.Contains(said, tc.says) || (said == "") != (tc.says == "") {
 			t.Errorf("%q: got %q, %q", tc.in, q, said)
 		}

@@ -57,14 +57,14 @@ func (c *Config) checkACME(v *validator) {
 	for _, host := range c.Hosts() {
 		_, err := netip.ParseAddr(host)
 		v.require(err != nil, section+"email", "%s is an IP address; the CA needs a host name", host)
-		v.require(a.Directory != "" || err == nil || Public(host), section+"email",
+		v.require(a.Directory != "" || err == nil || IsPublicHost(host), section+"email",
 			"Let's Encrypt cannot issue a certificate for %s: the name is not reachable from the Internet", host)
 	}
 }
 
-// Public reports whether host can be a public DNS name: it has several labels and its TLD is not
+// IsPublicHost reports whether host can be a public DNS name: it has several labels and its TLD is not
 // reserved or private.
-func Public(host string) bool {
+func IsPublicHost(host string) bool {
 	labels := strings.Split(host, ".")
 	privateTLDs := []string{
 		"example", "test", "invalid", "localhost", "local", "internal", "arpa", "lan", "home", "corp", "localdomain",

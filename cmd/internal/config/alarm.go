@@ -19,8 +19,8 @@ type Alarm struct {
 // maxTargets limits the number of alert targets.
 const maxTargets = 50
 
-// AlarmTargets parses Alarm.Targets.
-func (c *Config) AlarmTargets() ([]target.Target, error) {
+// AlertTargets parses Alarm.Targets.
+func (c *Config) AlertTargets() ([]target.Target, error) {
 	if n := len(c.Alarm.Targets); n > maxTargets {
 		return nil, fmt.Errorf("found %d targets; the limit is %d", n, maxTargets)
 	}
@@ -38,7 +38,7 @@ func (c *Config) AlarmTargets() ([]target.Target, error) {
 }
 
 func (c *Config) checkAlarm(v *validator) {
-	_, err := c.AlarmTargets()
+	_, err := c.AlertTargets()
 	v.require(err == nil, "alarm.targets", "%v", err)
 	checkNetworks(v, "alarm.networks", c.Alarm.Networks)
 }

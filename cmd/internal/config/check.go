@@ -105,7 +105,7 @@ func (c *Config) checkXMPP(v *validator) {
 	checkHostPort(v, "xmpp.listen", x.Listen, true)
 	checkHostPort(v, "xmpp.tls_listen", x.TLSListen, true)
 	v.require(x.TLSListen == "" || c.TLS.Cert != "", "xmpp.tls_listen", "needs tls.cert and tls.key")
-	v.require(x.Listen == "" || c.TLS.Cert != "" || c.PlainLogin(), "xmpp.listen",
+	v.require(x.Listen == "" || c.TLS.Cert != "" || c.AllowsLoginWithoutTLS(), "xmpp.listen",
 		"staff would log in without TLS; set tls.cert and tls.key, or set allow_login_without_tls = true")
 	v.require((c.TLS.Cert == "") == (c.TLS.Key == ""), "tls.key", "cert and key must be set together")
 }

@@ -14,11 +14,11 @@ import (
 // sampleLine matches a key of the sample with its value and its explanation.
 var sampleLine = regexp.MustCompile(`^([a-z_]+) = ("[^"]*"|\[[^]]*\]|[^ #]+)( *)(#.*)?$`)
 
-// heading is the first line of a file that Commented writes.
+// heading is the first line of a file that EncodeWithComments writes.
 const heading = "# refdesk: the configuration of one node. `refdesk config` prints every key with its default and\n" +
 	"# description. `refdesk check -c FILE` reports errors with their line numbers.\n"
 
-// alwaysWritten returns the keys that Commented writes even at their default values, because admins
+// alwaysWritten returns the keys that EncodeWithComments writes even at their default values, because admins
 // look for them.
 func alwaysWritten() []string {
 	return []string{
@@ -27,9 +27,9 @@ func alwaysWritten() []string {
 	}
 }
 
-// Commented encodes c as a configuration file with only the keys that differ from the defaults,
+// EncodeWithComments encodes c as a configuration file with only the keys that differ from the defaults,
 // each explained as in the sample. Parse reads it back to the same value.
-func (c *Config) Commented() ([]byte, error) {
+func (c *Config) EncodeWithComments() ([]byte, error) {
 	standard := Default()
 	values, peers := c.encodedValues()
 	defaults, _ := standard.encodedValues()

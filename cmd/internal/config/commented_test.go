@@ -13,7 +13,7 @@ import (
 
 func TestCommentedKeepsNonDefaults(t *testing.T) {
 	c := Default()
-	text, err := c.Commented()
+	text, err := c.EncodeWithComments()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -30,7 +30,7 @@ func TestCommentedKeepsNonDefaults(t *testing.T) {
 	c.Cluster.Cert = "node.pem"
 	c.Cluster.Key = "node.key"
 	c.Cluster.Peers = map[string]Peer{"n0": {Address: "192.0.2.1:7400"}, "n1": {Address: "192.0.2.2:7400"}}
-	text, err = c.Commented()
+	text, err = c.EncodeWithComments()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -72,9 +72,9 @@ type XMPP struct {
 	Component Component `toml:"component"`
 }
 
-// PlainLogin reports whether XMPP logins are allowed without TLS: either explicitly, or because the
+// AllowsLoginWithoutTLS reports whether XMPP logins are allowed without TLS: either explicitly, or because the
 // listener is on loopback and there is no certificate.
-func (c *Config) PlainLogin() bool {
+func (c *Config) AllowsLoginWithoutTLS() bool {
 	return c.XMPP.PlainOK || (c.TLS.Cert == "" && isLocalOnly(c.XMPP.Listen))
 }
 

@@ -155,7 +155,7 @@ func misspelledEnv(name string) Problems {
 	}
 
 	text := "unknown environment variable"
-	if similar := Nearest(name, names); similar != "" {
+	if similar := ClosestName(name, names); similar != "" {
 		text += "; did you mean " + similar + "?"
 	}
 	return Problems{{Key: name, Text: text, Unknown: true}}

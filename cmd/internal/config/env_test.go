@@ -100,7 +100,7 @@ func TestDataDirOfBrokenFile(t *testing.T) {
 func TestCommentedWritesListWithDefault(t *testing.T) {
 	c := Default()
 	c.OIDC.Scopes = []string{"groups"}
-	if _, err := c.Commented(); err != nil {
+	if _, err := c.EncodeWithComments(); err != nil {
 		t.Error(err)
 	}
 }

@@ -303,7 +303,7 @@ func unknownKey(key string) Problem {
 }
 
 func unknownText(key string) string {
-	if n := Nearest(key, Keys()); n != "" {
+	if n := ClosestName(key, Keys()); n != "" {
 		return fmt.Sprintf("unknown key; did you mean %s?", n)
 	}
 	return "unknown key"

@@ -65,8 +65,8 @@ func (ps Problems) sorted() Problems {
 	return ps
 }
 
-// Nearest returns the name most similar to a misspelled one, or "" if none is close.
-func Nearest(misspelled string, names []string) string {
+// ClosestName returns the name most similar to a misspelled one, or "" if none is close.
+func ClosestName(misspelled string, names []string) string {
 	best := len(misspelled)/2 + 1
 	name := ""
 	for _, n := range names {

@@ -189,7 +189,7 @@ func (p *plan) seed(ctx context.Context) error {
 		d.TimeZone = s.zone.String()
 		if s.add("department "+d.ID, "department add", d) && i == 0 {
 			settings = setup.NewDesk()
-			replies = setup.NewReplies()
+			replies = setup.DefaultSavedReplies()
 		}
 	}
 

@@ -130,7 +130,7 @@ func (n *Node) buildChat() error {
 			RetryAudit:   n.auditCounts.Retry,
 		},
 		AdminNotice: func(ctx context.Context) string { return n.monitor.Notice(ctx) }, // the monitor is built later
-	}, n.store, n.events, n.hub.StaffTypes)
+	}, n.store, n.events, n.hub.PublishStaffTyping)
 	if err != nil {
 		return err
 	}

@@ -223,7 +223,7 @@ func (n *Node) purgeIndex(ctx context.Context) error {
 	defer cancel()
 	select {
 	case <-n.built:
-		return n.search.Follower.Forget(ctx)
+		return n.search.Follower.PurgeDeleted(ctx)
 	case <-ctx.Done():
 		return ctx.Err()
 	}

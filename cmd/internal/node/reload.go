@@ -192,7 +192,7 @@ func (n *Node) reload(ctx context.Context, cfg config.Config) (adminapi.Reloaded
 
 	n.latestConfig.Store(&cfg)
 	n.needRestart.Store(waiting)
-	alerts, errAlerts := cfg.AlarmTargets()
+	alerts, errAlerts := cfg.AlertTargets()
 	err := errors.Join(
 		errAlerts,
 		n.web.Reconfigure(n.sites.WebConfig(cfg.HTTP, n.web.Sites())),

@@ -83,7 +83,7 @@ func (n *Node) streamConfig() c2s.Config {
 	return c2s.Config{
 		Domain:    n.cfg.Desk.Domain,
 		TLS:       n.certs.TLSConfig(),
-		PlainSASL: n.cfg.PlainLogin(),
+		PlainSASL: n.cfg.AllowsLoginWithoutTLS(),
 		Features:  n.router.Features(),
 		After:     element.Limits{Bytes: n.cfg.Limits.StanzaBytes},
 		Log:       n.log,
@@ -121,7 +121,7 @@ func (n *Node) newMail(socket net.Listener) (*bridge.Bridge, error) {
 		return nil, err
 	}
 
-	alerts, err := cfg.AlarmTargets()
+	alerts, err := cfg.AlertTargets()
 	if err != nil {
 		return nil, fmt.Errorf("alarm.targets: %w", err)
 	}

@@ -142,7 +142,7 @@ func (o InitOptions) config() (config.Config, []byte, error) {
 		}
 	}
 
-	text, err := c.Commented()
+	text, err := c.EncodeWithComments()
 	return c, text, err
 }
 
@@ -245,7 +245,7 @@ func (o InitOptions) addAdmin(ctx context.Context, dir string, ca clusterca.KeyP
 		}
 	}
 
-	for _, savedReply := range NewReplies() {
+	for _, savedReply := range DefaultSavedReplies() {
 		if err := ctl.Call(ctx, dir, "canned set", savedReply, nil); err != nil {
 			return "", fmt.Errorf("saved reply %s: %w", savedReply.Name, err)
 		}

@@ -317,7 +317,7 @@ func (o JoinOptions) config(shared string) ([]byte, error) {
 			return nil, err
 		}
 	}
-	return c.Commented()
+	return c.EncodeWithComments()
 }
 
 // progress prints catch-up progress at most twice a second, and records the last contact with the

@@ -24,9 +24,9 @@ func DataDir() string {
 	return filepath.Join(ServiceDir, dataDir)
 }
 
-// DataIn returns the data directory inside a directory created by Init or Join, or that of a demo's
+// DataDirIn returns the data directory inside a directory created by Init or Join, or that of a demo's
 // first node. It returns any other directory unchanged.
-func DataIn(dir string) string {
+func DataDirIn(dir string) string {
 	// Try n0 first, since a demo also has a key file at its top level.
 	for _, below := range []string{filepath.Join("n0", dataDir), "", dataDir} {
 		if exists(dir, below, keyring.File) {
@@ -47,15 +47,15 @@ func ConfigFile() string {
 	return ""
 }
 
-// ConfigIn returns the configuration file for a node directory or a data directory.
-func ConfigIn(dir string) string {
+// ConfigFileIn returns the configuration file for a node directory or a data directory.
+func ConfigFileIn(dir string) string {
 	if exists(dir, configFile) {
 		return filepath.Join(dir, configFile)
 	}
 	if absolute, err := filepath.Abs(dir); err == nil {
 		dir = absolute
 	}
-	return ConfigFor(DataIn(dir))
+	return ConfigFor(DataDirIn(dir))
 }
 
 // HasDesk reports whether Init has completed in dir.

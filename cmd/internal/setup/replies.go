@@ -4,8 +4,8 @@ package setup
 
 import "refdesk/cluster/desk"
 
-// NewReplies returns the shared saved replies of a new desk, in English, Spanish and French.
-func NewReplies() []desk.SavedReply {
+// DefaultSavedReplies returns the shared saved replies of a new desk, in English, Spanish and French.
+func DefaultSavedReplies() []desk.SavedReply {
 	var out []desk.SavedReply
 	for _, r := range [][4]string{
 		{

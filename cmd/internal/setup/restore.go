@@ -148,7 +148,7 @@ func (o RestoreOptions) configure(r *Restored, dir string, a *clusterca.CA, text
 		c.HTTP.PublicURL = deskurl.Main(c, urls)
 	}
 
-	written, err := c.Commented()
+	written, err := c.EncodeWithComments()
 	if err != nil {
 		return err
 	}

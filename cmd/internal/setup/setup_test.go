@@ -292,7 +292,7 @@ func TestInitInExistingDirectory(t *testing.T) {
 	if is, err := os.Stat(dir); err != nil || !os.SameFile(was, is) {
 		t.Errorf("the directory is another one (%v)", err)
 	}
-	if exists(dir, stagingName) || DataIn(dir) != filepath.Join(dir, dataDir) {
+	if exists(dir, stagingName) || DataDirIn(dir) != filepath.Join(dir, dataDir) {
 		t.Error("the desk isn't in its place")
 	}
 	if _, _, err := Init(t.Context(), options(dir)); err == nil || !strings.Contains(err.Error(), "already contains a node") {

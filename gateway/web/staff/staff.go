@@ -64,7 +64,7 @@ type Deps struct {
 
 	// Without these, the staff API cannot search or accept files.
 	APISearch api.Searcher
-	APIFiles  api.FileKeeper
+	APIFiles  api.FileStore
 }
 
 // Pages serves the staff pages of one node.

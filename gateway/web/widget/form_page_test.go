@@ -21,7 +21,7 @@ const recordURL = "https://search.example/record?docid=cdi_28%2F41&vid=44WIL&lan
 
 type fakeMultiKeeper struct{}
 
-func (k *fakeMultiKeeper) Keep(_ context.Context, q *desk.AskQuestion, all []FormFile) error {
+func (k *fakeMultiKeeper) StoreFiles(_ context.Context, q *desk.AskQuestion, all []FormFile) error {
 	for _, f := range all {
 		q.Question += fmt.Sprintf(" [%s %d]", f.Name, len(f.Data))
 	}

@@ -37,10 +37,10 @@ type FormFile struct {
 	Data       []byte
 }
 
-// FileKeeper stores the attachments of questions.
-type FileKeeper interface {
-	// Keep stores files on a quorum and adds references to them to q.
-	Keep(ctx context.Context, q *desk.AskQuestion, files []FormFile) error
+// FileStore stores the attachments of questions.
+type FileStore interface {
+	// StoreFiles stores files on a quorum and adds references to them to q.
+	StoreFiles(ctx context.Context, q *desk.AskQuestion, files []FormFile) error
 }
 
 // maxQuestionFiles is how many files a question can have.
@@ -209,5 +209,5 @@ func (s *Service) keepFiles(ctx context.Context, q *desk.AskQuestion, attached [
 		return web.Unavailable(time.Minute, "The desk can't accept files at the moment. Please send the question without one.")
 	}
 
-	return s.cfg.Keeper.Keep(ctx, q, attached)
+	return s.cfg.Keeper.StoreFiles(ctx, q, attached)
 }

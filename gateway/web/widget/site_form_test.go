@@ -22,7 +22,7 @@ import (
 // fakeFileKeeper keeps the files of questions for a test.
 type fakeFileKeeper struct{ kept []FormFile }
 
-func (s *fakeFileKeeper) Keep(_ context.Context, q *desk.AskQuestion, files []FormFile) error {
+func (s *fakeFileKeeper) StoreFiles(_ context.Context, q *desk.AskQuestion, files []FormFile) error {
 	s.kept = append(s.kept, files...)
 	f := files[0]
 	q.Blob, q.BlobSize, q.Files = desktest.FileHash(f.Name), uint64(len(f.Data)), []desk.MailFile{{Name: f.Name, Type: f.Type, Size: uint64(len(f.Data))}}

@@ -72,7 +72,7 @@ type Config struct {
 	OldLinks func() []RetiredKey
 	URL      string           // base URL of transcript links, such as "https://chat.desk.example"
 	Mailer   Mailer           // sends transcript links and verification codes
-	Keeper   FileKeeper       // stores question attachments; nil rejects them
+	Keeper   FileStore        // stores question attachments; nil rejects them
 	Patrons  Patrons          // the patron directory; nil means none
 	Now      func() time.Time // nil means time.Now
 }

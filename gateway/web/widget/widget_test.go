@@ -57,7 +57,7 @@ type options struct {
 	demo   bool
 	titles bool
 	faqs   FAQs
-	keeper FileKeeper
+	keeper FileStore
 	level  uint64
 
 	oldDesk string // a dump of package olddesktest to start from

@@ -65,8 +65,8 @@ type ErasePreview struct {
 	Unshown string `json:"unshown,omitempty"`
 }
 
-// Nothing reports whether there is nothing to erase.
-func (p ErasePreview) Nothing() bool {
+// IsEmpty reports whether there is nothing to erase.
+func (p ErasePreview) IsEmpty() bool {
 	return p.EraseTally == EraseTally{} && !p.InLog && p.Uploads == ""
 }
 

@@ -53,8 +53,8 @@ type ImportResult struct {
 	Holds desk.ImportKind // whether conversations were read as chats or tickets; empty if none is new
 }
 
-// ImportNames returns the columns that an import of the given kind recognizes.
-func ImportNames(kind desk.ImportKind) sheet.Headings { return importer.KindOf(kind).Headings }
+// ImportHeadings returns the columns that an import of the given kind recognizes.
+func ImportHeadings(kind desk.ImportKind) sheet.Headings { return importer.KindOf(kind).Headings }
 
 // MaxImportSize returns the file size limit in bytes for a kind of import.
 func MaxImportSize(kind desk.ImportKind) int64 { return importer.KindOf(kind).MaxFile }
@@ -132,7 +132,7 @@ func (s *Server) importFile(ctx context.Context, a ImportArgs, report jobs.Repor
 	}
 
 	report("read the file", 0, 0)
-	d := s.importDesk()
+	d := s.adminImporter()
 	f := a.file(data)
 	if a.Kind == desk.ImportedChats && !a.Try { // the leader imports it in the background
 		f.File, _, err = s.Store.Files.Put(ctx, bytes.NewReader(data), MaxImportSize(a.Kind))
@@ -194,8 +194,8 @@ func noteOverwrites(p *importer.Plan) {
 	}
 }
 
-// importDesk returns an import target that acts as the local admin.
-func (s *Server) importDesk() *importer.Importer {
+// adminImporter returns an import target that acts as the local admin.
+func (s *Server) adminImporter() *importer.Importer {
 	return &importer.Importer{
 		Store:   s.Store,
 		Actor:   replica.Admin(),
@@ -243,7 +243,7 @@ func (s *Server) undoImport(ctx context.Context, a UndoArgs, report jobs.Reporte
 		return "", err
 	}
 
-	response, err := s.importDesk().Undo(ctx, a.Kind, all[0])
+	response, err := s.adminImporter().Undo(ctx, a.Kind, all[0])
 	if err == nil && a.Kind == desk.ImportedChats {
 		_, err = s.awaitImport(ctx, all[0].ID, report)
 		err = desk.IgnoreNotFound(err)

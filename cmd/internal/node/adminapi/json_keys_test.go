@@ -48,7 +48,7 @@ var marshalledTypes = []reflect.Type{
 	reflect.TypeFor[adminapi.MailArgs](),
 	reflect.TypeFor[adminapi.MailChange](),
 	reflect.TypeFor[adminapi.MailChanged](),
-	reflect.TypeFor[adminapi.MailPasted](),
+	reflect.TypeFor[adminapi.MailRedirectArgs](),
 	reflect.TypeFor[adminapi.MailRemoved](),
 	reflect.TypeFor[adminapi.MailSignInArgs](),
 	reflect.TypeFor[adminapi.MailSignedIn](),

@@ -162,10 +162,10 @@ func prefersDeviceCode(a *desk.MailAccount, canPaste bool) bool {
 	return deviceOnly || !canPaste
 }
 
-// MailPasted holds the OAuth redirect URL that the user pasted after signing in.
-type MailPasted struct{ Address string }
+// MailRedirectArgs holds the OAuth redirect URL that the user pasted after signing in.
+type MailRedirectArgs struct{ Address string }
 
-func (s *Server) finishMailPasted(ctx context.Context, a MailPasted) (MailSignedIn, error) {
+func (s *Server) finishMailPasted(ctx context.Context, a MailRedirectArgs) (MailSignedIn, error) {
 	id, err := s.Mail.FinishSignInFromURL(ctx, replica.Admin(), a.Address)
 	return s.mailSignedIn(ctx, id, err)
 }

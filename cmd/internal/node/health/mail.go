@@ -101,7 +101,7 @@ func (m *Monitor) suspendedMailProblems(ctx context.Context) []problem {
 // queued, so they would be lost.
 func (m *Monitor) alertMailProblems() []problem {
 	cfg := m.CurrentConfig()
-	targets, _ := cfg.AlarmTargets() // the configuration has been validated
+	targets, _ := cfg.AlertTargets() // the configuration has been validated
 	byEmail := slices.ContainsFunc(targets, func(t target.Target) bool { return t.Kind == target.Mail })
 	if !byEmail || !m.Mail.IsMailStalled() {
 		return nil

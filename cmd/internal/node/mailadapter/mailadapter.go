@@ -83,8 +83,8 @@ func (m Mailer) Status(ctx context.Context) (adminops.MailStatus, error) {
 	return adminops.MailStatus{None: captured, Problem: why}, err
 }
 
-// Keep implements widget.FileKeeper. It stores the files attached to a question form.
-func (m Mailer) Keep(ctx context.Context, q *desk.AskQuestion, all []widget.FormFile) error {
+// StoreFiles implements widget.FileStore. It stores the files attached to a question form.
+func (m Mailer) StoreFiles(ctx context.Context, q *desk.AskQuestion, all []widget.FormFile) error {
 	var files []mail.File
 	for _, f := range all {
 		files = append(files, mail.File{Name: f.Name, Type: f.Type, Data: f.Data})

@@ -9,8 +9,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// KeepUploads stores the attachments of a ticket from the staff API.
-func (m Mailer) KeepUploads(ctx context.Context, q *desk.AskQuestion, uploads []desk.UploadedFile) error {
+// StoreUploads stores the attachments of a ticket from the staff API.
+func (m Mailer) StoreUploads(ctx context.Context, q *desk.AskQuestion, uploads []desk.UploadedFile) error {
 	var files []mail.File
 	for _, f := range uploads {
 		files = append(files, mail.File{Name: f.Name, Type: f.Type, Data: f.Data})

@@ -61,7 +61,7 @@ func Departments(cfg config.Config, known []string) (problems config.Problems) {
 		}
 	}
 
-	targets, _ := cfg.AlarmTargets() // the configuration has been validated
+	targets, _ := cfg.AlertTargets() // the configuration has been validated
 	for _, t := range targets {
 		check("alarm.targets", t.Department)
 	}

@@ -95,8 +95,8 @@ func (h *Hub) Subscribe(chat uint64) (<-chan widget.Typing, func()) {
 	return all, h.subscribe(chat, func(t widget.Typing) { trySend(all, t) })
 }
 
-// PatronTypes implements board.Hints.
-func (h *Hub) PatronTypes(chat uint64) (<-chan bool, func()) {
+// PublishPatronTyping implements board.Hints.
+func (h *Hub) PublishPatronTyping(chat uint64) (<-chan bool, func()) {
 	on := make(chan bool, subscriberBuffer)
 	return on, h.subscribe(chat, func(t widget.Typing) {
 		if t.FromPatron && t.Tab == widget.TabUnchanged {
@@ -105,8 +105,8 @@ func (h *Hub) PatronTypes(chat uint64) (<-chan bool, func()) {
 	})
 }
 
-// StaffTypes implements board.Hints.
-func (h *Hub) StaffTypes(chat uint64, on bool) { h.Publish(widget.Typing{Chat: chat, On: on}) }
+// PublishStaffTyping implements board.Hints.
+func (h *Hub) PublishStaffTyping(chat uint64, on bool) { h.Publish(widget.Typing{Chat: chat, On: on}) }
 
 // typingKind identifies typing notifications. The payload is an 8-byte chat ID and a flag byte.
 const typingKind = "typing"
@@ -134,8 +134,8 @@ func typingHint(t widget.Typing) wire.Hint {
 // the account name.
 const readKind = "read"
 
-// StaffReads implements board.Hints.
-func (h *Hub) StaffReads(account string, chat, seq uint64) {
+// PublishReadMarker implements board.Hints.
+func (h *Hub) PublishReadMarker(account string, chat, seq uint64) {
 	data := binary.BigEndian.AppendUint64(binary.BigEndian.AppendUint64(nil, chat), seq)
 	h.Broadcast(wire.Hint{Kind: readKind, Data: append(data, account...)})
 }

@@ -96,8 +96,8 @@ func (h *Hub) cancel(key timerKey) {
 	}
 }
 
-// PatronHidden implements board.Hints.
-func (h *Hub) PatronHidden(chat uint64) (<-chan bool, func()) {
+// PublishTabHidden implements board.Hints.
+func (h *Hub) PublishTabHidden(chat uint64) (<-chan bool, func()) {
 	hidden := make(chan bool, subscriberBuffer)
 	stop := h.subscribe(chat, func(t widget.Typing) {
 		if t.Tab != widget.TabUnchanged {

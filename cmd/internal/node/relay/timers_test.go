@@ -35,7 +35,7 @@ func assertNext(t *testing.T, states <-chan bool, want bool, wantDelay time.Dura
 func TestTypingExpires(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		local, remote := twoNodes()
-		typing, stop := remote.PatronTypes(1)
+		typing, stop := remote.PublishPatronTyping(1)
 		defer stop()
 
 		for range 2 {
@@ -51,7 +51,7 @@ func TestHiddenTabIsDelayed(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		local, remote := twoNodes()
 		report := func(tab widget.TabState) { local.Publish(widget.Typing{Chat: 1, FromPatron: true, Tab: tab}) }
-		hidden, stop := remote.PatronHidden(1)
+		hidden, stop := remote.PublishTabHidden(1)
 		defer stop()
 
 		// A short absence is not reported.
@@ -62,7 +62,7 @@ func TestHiddenTabIsDelayed(t *testing.T) {
 		report(widget.TabHidden)
 		assertNext(t, hidden, true, time.Minute)
 
-		late, stopLate := remote.PatronHidden(1)
+		late, stopLate := remote.PublishTabHidden(1)
 		defer stopLate()
 		assertNext(t, late, true, 0)
 

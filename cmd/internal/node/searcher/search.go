@@ -55,5 +55,5 @@ func (s *Service) find(ctx context.Context, actor desk.Actor, query string, o de
 		query = cmp.Or(query, matchAll)
 	}
 
-	return s.searcher.Find(ctx, actor, query, opts)
+	return s.searcher.Search(ctx, actor, query, opts)
 }

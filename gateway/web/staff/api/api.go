@@ -33,9 +33,9 @@ type Searcher interface {
 	SearchOpened(ctx context.Context, actor desk.Actor, q desk.OpenedSearch) (desk.SearchResults, error)
 }
 
-// FileKeeper stores the attachments of a new ticket, and references them in q.
-type FileKeeper interface {
-	KeepUploads(ctx context.Context, q *desk.AskQuestion, files []desk.UploadedFile) error
+// FileStore stores the attachments of a new ticket, and references them in q.
+type FileStore interface {
+	StoreUploads(ctx context.Context, q *desk.AskQuestion, files []desk.UploadedFile) error
 }
 
 // Config holds the API's dependencies.
@@ -46,7 +46,7 @@ type Config struct {
 	URL      func() string // base URL of the staff pages
 	Now      func() desk.Time
 	Searcher Searcher
-	Files    FileKeeper
+	Files    FileStore
 	Tickets  *ticketops.Service
 }
 

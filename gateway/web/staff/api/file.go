@@ -98,7 +98,7 @@ func (c *call) attach(q *desk.AskQuestion, uploads []desk.UploadedFile) error {
 		return web.Throttled(wait, "An API key can upload 500 MB an hour.")
 	}
 
-	if err := c.Files.KeepUploads(c.r.Context(), q, uploads); err != nil {
+	if err := c.Files.StoreUploads(c.r.Context(), q, uploads); err != nil {
 		return err
 	}
 	if len(q.Files) != len(uploads) {

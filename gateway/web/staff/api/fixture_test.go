@@ -70,7 +70,7 @@ func (f *fixture) SearchOpened(context.Context, desk.Actor, desk.OpenedSearch) (
 	return desk.SearchResults{Hits: f.hits}, nil
 }
 
-func (f *fixture) KeepUploads(_ context.Context, q *desk.AskQuestion, files []desk.UploadedFile) error {
+func (f *fixture) StoreUploads(_ context.Context, q *desk.AskQuestion, files []desk.UploadedFile) error {
 	q.Blob = desktest.FileHash(rand.Text()) // like the real one, it differs on a retry
 	for _, file := range files {
 		q.Files = append(q.Files, desk.MailFile{Name: file.Name, Type: file.Type})

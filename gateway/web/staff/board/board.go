@@ -249,14 +249,14 @@ type Events interface {
 // Hints carries typing notifications and read markers between front ends and nodes. Delivery is
 // best-effort and asynchronous.
 type Hints interface {
-	// StaffTypes tells a chat's patron that staff are typing, or have stopped. It does not block.
-	StaffTypes(chat uint64, on bool)
-	// PatronTypes subscribes to the patron's typing state until stop is called. Updates are dropped
+	// PublishStaffTyping tells a chat's patron that staff are typing, or have stopped. It does not block.
+	PublishStaffTyping(chat uint64, on bool)
+	// PublishPatronTyping subscribes to the patron's typing state until stop is called. Updates are dropped
 	// if the reader is slow.
-	PatronTypes(chat uint64) (hints <-chan bool, stop func())
-	// PatronHidden is like PatronTypes, for whether the patron's tab is in the background.
-	PatronHidden(chat uint64) (hidden <-chan bool, stop func())
-	// StaffReads broadcasts an account's read marker for a chat to the other nodes. It does not
+	PublishPatronTyping(chat uint64) (hints <-chan bool, stop func())
+	// PublishTabHidden is like PublishPatronTyping, for whether the patron's tab is in the background.
+	PublishTabHidden(chat uint64) (hidden <-chan bool, stop func())
+	// PublishReadMarker broadcasts an account's read marker for a chat to the other nodes. It does not
 	// block.
-	StaffReads(account string, chat, seq uint64)
+	PublishReadMarker(account string, chat, seq uint64)
 }

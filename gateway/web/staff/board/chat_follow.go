@@ -120,8 +120,8 @@ func (feed *eventFeed) subscribe(ctx context.Context, chat uint64) bool {
 		return false
 	}
 
-	hints, stop := feed.client.board.deps.Hints.PatronTypes(chat)
-	hidden, stopHidden := feed.client.board.deps.Hints.PatronHidden(chat)
+	hints, stop := feed.client.board.deps.Hints.PublishPatronTyping(chat)
+	hidden, stopHidden := feed.client.board.deps.Hints.PublishTabHidden(chat)
 	open, cancel := context.WithCancel(ctx)
 	feed.open[chat] = &followedChat{stop: cancel}
 	feed.wg.Go(func() {
@@ -191,7 +191,7 @@ func (feed *eventFeed) forwardStaffTyping(chat uint64, on bool) {
 	var writable bool
 	feed.ifOpen(chat, func(c *followedChat) { writable = c.writable })
 	if writable {
-		feed.client.board.deps.Hints.StaffTypes(chat, on)
+		feed.client.board.deps.Hints.PublishStaffTyping(chat, on)
 	}
 }
 

@@ -59,7 +59,7 @@ func (c *client) handleTyping(_ context.Context, f clientFrame) error {
 
 func (c *client) handleReadMarker(_ context.Context, f clientFrame) error {
 	if c.feed.markShown(f.Chat, f.Seq) && c.board.presence.markRead(c.who.Account, f.Chat, f.Seq) {
-		c.board.deps.Hints.StaffReads(c.who.Account, f.Chat, f.Seq)
+		c.board.deps.Hints.PublishReadMarker(c.who.Account, f.Chat, f.Seq)
 	}
 	return nil
 }

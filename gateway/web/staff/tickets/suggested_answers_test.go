@@ -19,7 +19,7 @@ import (
 // fakeSuggester gives the same suggestions for every question, and records the questions.
 type fakeSuggester struct{ asked []string }
 
-func (p *fakeSuggester) Propose(_ context.Context, who desk.Actor, number uint64, question string) ([]desk.SuggestedAnswer, error) {
+func (p *fakeSuggester) Suggest(_ context.Context, who desk.Actor, number uint64, question string) ([]desk.SuggestedAnswer, error) {
 	p.asked = append(p.asked, fmt.Sprint(who.ID, number, question))
 	if question == "none" {
 		return nil, nil
@@ -39,7 +39,7 @@ func (p *fakeSuggester) Propose(_ context.Context, who desk.Actor, number uint64
 	}, nil
 }
 
-func (*fakeSuggester) ProposeFAQs(context.Context, desk.Actor, uint64) ([]desk.SuggestedAnswer, error) {
+func (*fakeSuggester) SuggestFAQs(context.Context, desk.Actor, uint64) ([]desk.SuggestedAnswer, error) {
 	return nil, nil
 }
 

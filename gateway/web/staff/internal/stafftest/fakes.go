@@ -53,17 +53,17 @@ type fakeHints struct {
 	StaffTyping []bool
 }
 
-func (w *fakeHints) StaffTypes(_ uint64, on bool) {
+func (w *fakeHints) PublishStaffTyping(_ uint64, on bool) {
 	w.Mu.Lock()
 	defer w.Mu.Unlock()
 	w.StaffTyping = append(w.StaffTyping, on)
 }
 
-func (w *fakeHints) StaffReads(string, uint64, uint64) {}
+func (w *fakeHints) PublishReadMarker(string, uint64, uint64) {}
 
-func (w *fakeHints) PatronHidden(uint64) (<-chan bool, func()) { return nil, func() {} }
+func (w *fakeHints) PublishTabHidden(uint64) (<-chan bool, func()) { return nil, func() {} }
 
-func (w *fakeHints) PatronTypes(chat uint64) (<-chan bool, func()) {
+func (w *fakeHints) PublishPatronTyping(chat uint64) (<-chan bool, func()) {
 	w.Mu.Lock()
 	defer w.Mu.Unlock()
 
