@@ -95,7 +95,7 @@ type Config struct {
 	// SearchModel returns the state of this node's search model, for display on all nodes. It must not
 	// block.
 	SearchModel func() string
-	// StaticDir names a subdirectory of Dir that has none of the desk's data. Holds skips it.
+	// StaticDir names a subdirectory of Dir that has none of the desk's data. FindOnDisk skips it.
 	StaticDir string
 	// Version is the release that this node runs, for display on all nodes.
 	Version string

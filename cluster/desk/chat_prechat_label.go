@@ -10,7 +10,7 @@ import (
 )
 
 // LabelledValue returns "label: value", without the colon if the label ends in punctuation such as a
-// question mark or a colon. It is the format of the lines in an PreChatSpan, so it must not change.
+// question mark or a colon. It is the format of the lines in a PreChatSpan, so it must not change.
 func LabelledValue(label, value string) string {
 	if last, _ := utf8.DecodeLastRuneInString(label); endsLabel(last) {
 		return label + " " + value
@@ -22,7 +22,7 @@ func LabelledValue(label, value string) string {
 // abbreviation.
 func endsLabel(r rune) bool { return r != '.' && unicode.Is(unicode.Terminal_Punctuation, r) }
 
-// labelledLine is a line of an PreChatSpan, split into label and value.
+// labelledLine is a line of a PreChatSpan, split into label and value.
 type labelledLine struct {
 	FieldValue                // Name is the label without its closing punctuation; "" if the line has none
 	choice     PersonNameFlag // of its question

@@ -190,7 +190,7 @@ func TestUnsentAnswerIsNotJoinedToOtherHeldText(t *testing.T) {
 	})
 }
 
-func TestHoldingCandidates(t *testing.T) {
+func TestHoldingReplyCandidates(t *testing.T) {
 	s := newShift(t)
 	chat := s.claimNewChat("")
 	for _, savedReply := range []desk.SavedReply{

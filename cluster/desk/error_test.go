@@ -10,7 +10,7 @@ import (
 	"refdesk/cluster/desk"
 )
 
-func TestUndecided(t *testing.T) {
+func TestIsOutcomeUnknown(t *testing.T) {
 	for err, want := range map[error]bool{
 		nil: false, &desk.Error{Code: desk.Conflict}: false, fmt.Errorf("post: %w", &desk.Error{Code: desk.NotAllowed}): false,
 		context.Canceled: true, &desk.Error{Code: desk.Stopping}: true, fmt.Errorf("post: %w", &desk.Error{Code: desk.NoQuorum}): true,

@@ -52,7 +52,7 @@ func TestSpamTicketTakesNoEmailOfOtherDepartments(t *testing.T) {
 	s.assertSpam("during a flood", s.ingest(seller, "digital"), false)
 }
 
-func TestFormBlock(t *testing.T) {
+func TestBlockedFormSender(t *testing.T) {
 	s := newStoreAtLevel(t, desk.Level)
 	n := s.postQuestionForm(seller, "reference")
 	s.do(ana, &desk.MarkTicketRead{Ticket: n})

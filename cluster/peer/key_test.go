@@ -36,10 +36,10 @@ func TestFetchKeyTriesAllPeers(t *testing.T) {
 	}
 }
 
-// TestTrustAuthorities: nodes with certificates of two CAs know each other until the
+// TestTrustCAs: nodes with certificates of two CAs know each other until the
 // new one alone counts. Then whoever has the old one's key is out, with the connections that they
 // have.
-func TestTrustAuthorities(t *testing.T) {
+func TestTrustCAs(t *testing.T) {
 	next := newCA(t)
 	pair, err := next.KeyPair()
 	if err != nil {

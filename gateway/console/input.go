@@ -88,8 +88,8 @@ type Response struct {
 	Headings map[int]string // by index in Choices, the heading of the group that starts there
 	Links    []string       // lines such as "More: https://desk.example/search"
 
-	Compact   bool // Written puts all Choices on one line
-	StepsLead bool // Written puts Next after the first line of Text
+	Compact   bool // ForXMPP puts all Choices on one line
+	StepsLead bool // ForXMPP puts Next after the first line of Text
 	Online    bool // Text says that the sender is online; see Console.Briefing
 
 	// BotWarning repeats a warning in Text for the XMPP bot to send, because the conversation is leaving

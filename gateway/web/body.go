@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-// Request and response timeouts. Hold lifts them for streams.
+// Request and response timeouts. RegisterLongLived lifts them for streams.
 const (
 	readTimeout   = 15 * time.Second // for an ordinary body, or between two reads of an upload
 	writeTimeout  = 45 * time.Second

@@ -13,7 +13,7 @@ import (
 )
 
 // Interpretation is one way in which an earlier import may have read a file. Its timestamps are read as UTC;
-// Starts accounts for the time zone.
+// StartTimes accounts for the time zone.
 type Interpretation struct {
 	*File
 	OtherDates bool // it has another date order

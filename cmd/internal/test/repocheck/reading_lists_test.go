@@ -54,7 +54,7 @@ func readingLists() []readingList {
 			{"gateway/console", "Console.Handle commandContext.answer", "", "The text is a command such as `!close`, or it is meant for the patron."},
 			{"gateway/console", "commandContext.sendToPatron commandContext.post", "", "Unless it has to be held back, it becomes another `PostChatMessage`, which `state.addStaffChatMessage` applies."},
 			{"gateway/web/widget", "Service.follow Service.translateAll", "-", "The patron's page subscribes to the chat's events, on any node."},
-			{"gateway/web/widget", "Service.translate Service.translateLine", "", "Events that the patron may see are converted to API events."},
+			{"gateway/web/widget", "Service.translate Service.translateMessage", "", "Events that the patron may see are converted to API events."},
 		}},
 		{"Receiving and sending email", []step{
 			{"bridge/inbox", "Mailbox.receiveAll Mailbox.receiveOne Mailbox.ingest", "-", "The leader spools a new IMAP message to disk. SMTP and LMTP deliveries start in `smtp.go`, on any node."},
@@ -62,7 +62,7 @@ func readingLists() []readingList {
 			{"bridge/inbox", "spool.parse", "", "`bridge/mail` parses the message, even if it is malformed."},
 			{"bridge/inbox", "Inbox.newIngest", "", "The results of the next three steps become an `IngestMail` command."},
 			{"bridge/mail", "Classify", "", "Automatic replies and bounces are detected."},
-			{"bridge/mail", "Candidates", "", "Threading lists the tickets that the message could belong to."},
+			{"bridge/mail", "TicketCandidates", "", "Threading lists the tickets that the message could belong to."},
 			{"bridge/inbox", "Inbox.authorOf", "", "The original author of a message from a web form or mailing list is identified."},
 			{"bridge/inbox", "Inbox.storeOriginal Inbox.propose", "", "The raw message is stored on a quorum, and the command is committed."},
 			{"cluster/desk", "IngestMail.apply IngestMail.receiveOnce", "IngestMail", "Duplicates are ignored. Delivery reports go to `mail_report.go`."},

@@ -9,7 +9,7 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-func TestOwnPath(t *testing.T) {
+func TestLocalPath(t *testing.T) {
 	for next, want := range map[string]string{
 		"/tickets?open=1": "/tickets?open=1", "/": "/", "": "/",
 		"//evil.example": "/", "/\\evil.example": "/", "https://evil.example": "/", "javascript:alert(1)": "/",

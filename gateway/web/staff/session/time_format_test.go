@@ -10,7 +10,7 @@ import (
 	"refdesk/gateway/web/staff/internal/stafftest"
 )
 
-func TestFormatTime(t *testing.T) {
+func TestDisplayTime(t *testing.T) {
 	l := stafftest.NewLibrary(t) // Monday, 7 September 2026, 10:00 UTC
 	now := l.Store.Now()
 	for want, at := range map[string]desk.Time{
