@@ -38,7 +38,7 @@ const benchMessages = 100_000
 // eachSize runs a benchmark for each number of messages.
 func eachSize(b *testing.B, run func(b *testing.B, lines int, queries []string)) {
 	queries := benchQueries(syntheticMessages(10_000, 1))
-	for _, size := range strings.Split(*benchSizes, ",") {
+	for size := range strings.SplitSeq(*benchSizes, ",") {
 		n, err := strconv.Atoi(size)
 		if err != nil {
 			b.Fatal(err)

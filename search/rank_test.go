@@ -204,12 +204,12 @@ func TestSynonyms(t *testing.T) {
 	} {
 		t.Run(tc.rule, func(t *testing.T) {
 			got := map[string]bool{}
-			for _, id := range strings.Fields(d.find(tc.q, Options{Mode: Any})) {
+			for id := range strings.FieldsSeq(d.find(tc.q, Options{Mode: Any})) {
 				got[id] = true
 			}
 
 			want := map[string]bool{}
-			for _, id := range strings.Fields(tc.want) {
+			for id := range strings.FieldsSeq(tc.want) {
 				want[id] = true
 			}
 

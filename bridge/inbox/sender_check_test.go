@@ -7,6 +7,7 @@ import (
 	"context"
 	"crypto/ed25519"
 	"encoding/base64"
+	"maps"
 	"net"
 	"net/netip"
 	"strings"
@@ -73,9 +74,7 @@ func TestSendersFromTheInternet(t *testing.T) {
 	with := func(more zone) zone {
 		z := zone{}
 		for _, part := range []zone{world, more} {
-			for k, v := range part {
-				z[k] = v
-			}
+			maps.Copy(z, part)
 		}
 		return z
 	}

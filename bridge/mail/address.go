@@ -176,8 +176,8 @@ func parseMailbox(s string) (Address, bool) {
 
 // angleStart returns the index of the "<" that opens a masked mailbox's address, or -1.
 func angleStart(masked string) int {
-	if at := strings.LastIndexByte(masked, '@'); at >= 0 {
-		if open := strings.LastIndexByte(masked[:at], '<'); open >= 0 {
+	if head, _, ok := strings.CutLast(masked, "@"); ok {
+		if open := strings.LastIndexByte(head, '<'); open >= 0 {
 			return open
 		}
 	}

@@ -396,7 +396,7 @@ func newCommand(name string) Command {
 	if !ok {
 		return nil
 	}
-	c, _ := reflect.New(known.kind).Interface().(Command)
+	c, _ := reflect.TypeAssert[Command](reflect.New(known.kind))
 	return c
 }
 

@@ -26,7 +26,7 @@ func Texts(tx Tx, chat, ticket uint64, now Time, f func(r any, field string, tex
 		}
 
 		for _, data := range rows {
-			r, _ := reflect.New(structTypes()[info.Table]).Interface().(record)
+			r, _ := reflect.TypeAssert[record](reflect.New(structTypes()[info.Table]))
 			if data == nil {
 				number(reflect.ValueOf(r).Elem(), map[string]uint64{"Chat": chat, "Ticket": ticket}, now)
 			} else if err := decode(data, r); err != nil {

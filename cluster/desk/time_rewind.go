@@ -62,7 +62,7 @@ func (s *state) shiftRecords(zero record, prefix key, shift timeShift) {
 
 	table := zero.table()
 	for k, data := range eachRow(s.tx, table, Range{Prefix: string(prefix)}) {
-		r, _ := reflect.New(reflect.TypeOf(zero).Elem()).Interface().(record)
+		r, _ := reflect.TypeAssert[record](reflect.New(reflect.TypeOf(zero).Elem()))
 		if !decodeRecord(s.tx, data, r) {
 			return
 		}

@@ -40,7 +40,7 @@ func publicNameOf(name, hosts string) string {
 	short, _, _ := strings.Cut(strings.ToLower(name), ".")
 	for line := range strings.Lines(name + "\n" + hosts) {
 		line, _, _ = strings.Cut(line, "#")
-		for _, word := range strings.Fields(strings.ToLower(line)) {
+		for word := range strings.FieldsSeq(strings.ToLower(line)) {
 			if strings.HasPrefix(word, short+".") && config.IsHost(word) && config.IsPublicHost(word) {
 				return word
 			}

@@ -299,11 +299,11 @@ func newImportMapping(names sheet.Headings, file string, columns, values []strin
 	}
 	for _, choice := range values {
 		heading, rest, _ := strings.Cut(choice, "=")
-		i := strings.LastIndexByte(rest, '=')
-		if i < 0 {
+		written, meaning, ok := strings.CutLast(rest, "=")
+		if !ok {
 			return nil, usagef("--value %q is not a value mapping; write \"HEADING=VALUE=CHOICE\"", choice)
 		}
-		m.setValue(heading, rest[:i], rest[i+1:])
+		m.setValue(heading, written, meaning)
 	}
 	return m, nil
 }

@@ -114,8 +114,7 @@ func scramLogin(ctx context.Context, s *Service, mechanism, authzid, user, passw
 }
 
 func condition(err error) SASLCondition {
-	var f *Failure
-	if errors.As(err, &f) {
+	if f, ok := errors.AsType[*Failure](err); ok {
 		return f.Condition
 	}
 	return ""

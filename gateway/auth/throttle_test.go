@@ -97,8 +97,7 @@ func TestOneAttemptAtATime(t *testing.T) {
 
 		refused := 0
 		for range cap(results) {
-			var many *throttledError
-			if errors.As(<-results, &many) {
+			if _, ok := errors.AsType[*throttledError](<-results); ok {
 				refused++
 			}
 		}

@@ -94,7 +94,7 @@ func heldForColleague(text, passage string) parsedInput {
 
 // nameWords returns the case-folded words of a name, without initials and honorifics.
 func nameWords(name string) (out []string) {
-	for _, w := range strings.Fields(foldName(wording.OneLine(name))) {
+	for w := range strings.FieldsSeq(foldName(wording.OneLine(name))) {
 		w = strings.TrimFunc(w, notLetter)
 		if len([]rune(w)) > 1 && !slices.Contains(honorifics, w) {
 			out = append(out, w)

@@ -4,6 +4,7 @@ package console
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -138,9 +139,7 @@ func (r commandCheck) assertFormWorks() {
 		}
 
 		answers := map[string][]string{x.Var: {sampleValue(x)}}
-		for name, v := range needed {
-			answers[name] = v
-		}
+		maps.Copy(answers, needed)
 
 		*r.got = nil
 		if a, err := r.c.Submit(context.Background(), Input{Actor: staff("sally"), Conversation: r.at}, r.row.name, answers); err != nil || *r.got == nil {

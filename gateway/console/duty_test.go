@@ -44,7 +44,7 @@ func withRota(t *testing.T, s *deskStore) {
 	calendar := desk.Calendar{Department: "reference", Open: []desk.Interval{{From: s.Now().Add(-day), To: s.Now().Add(56 * day)}}}
 	midnight := desktest.Start.Add(-11 * time.Hour)
 
-	for n := desk.Day(0); n < 56; n++ {
+	for n := range desk.Day(56) {
 		for _, shift := range shifts {
 			if shift.On(desk.DayOf(s.Now().Std()) + n) {
 				at := midnight.Add(time.Duration(n) * day)

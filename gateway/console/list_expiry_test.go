@@ -13,9 +13,9 @@ func assertLastAnswer(t *testing.T, script, want string) {
 		sr := newScriptRunner(t)
 		sr.addFixtures()
 		all := openChatAndTicket + script
-		last := strings.LastIndex(all, "; ")
-		sr.assertTalk(all[:last])
-		sr.assertTalk(all[last+2:], want)
+		before, after, _ := strings.CutLast(all, "; ")
+		sr.assertTalk(before)
+		sr.assertTalk(after, want)
 	})
 }
 

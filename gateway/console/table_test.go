@@ -5,6 +5,7 @@ package console
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -364,9 +365,7 @@ func TestFormMatchesTypedCommand(t *testing.T) {
 				},
 				"filled in at the bot": func(ctx context.Context, c *Console) (Response, error) {
 					values := map[string][]string{"chat": {number}}
-					for k, v := range p.values {
-						values[k] = v
-					}
+					maps.Copy(values, p.values)
 					return c.Submit(ctx, Input{Actor: bot.Actor, Key: bot.Key, ID: bot.ID}, p.name, values)
 				},
 			}

@@ -159,7 +159,7 @@ func parseStopWords(list []byte) map[string]bool {
 	out := map[string]bool{}
 	for line := range strings.Lines(string(list)) {
 		line, _, _ = strings.Cut(line, "|")
-		for _, w := range strings.Fields(line) {
+		for w := range strings.FieldsSeq(line) {
 			out[Fold(w)] = true // keep the apostrophe: "i'll" is a stop word, "ILL" is not
 		}
 	}

@@ -155,8 +155,8 @@ func FuzzSearch(f *testing.F) {
 
 func BenchmarkSearch(b *testing.B) {
 	var entries []Entry
-	for _, a := range strings.Fields("book film map disc game journal atlas score print poster") {
-		for _, v := range strings.Fields("borrow return renew reserve buy find copy scan read give") {
+	for a := range strings.FieldsSeq("book film map disc game journal atlas score print poster") {
+		for v := range strings.FieldsSeq("borrow return renew reserve buy find copy scan read give") {
 			entries = append(entries, entry("How do I "+v+" a "+a+"?", v+" "+a+"s", "can I "+v+" this "+a))
 		}
 	}

@@ -71,7 +71,7 @@ func (a action) adminCommand(verb string) desk.Command {
 	case "department": // ID NAME=VALUE …
 		for _, c := range libraryCommands() {
 			if x, ok := c.(*desk.SetDepartment); ok && x.Department.ID == a.first {
-				for _, part := range strings.Fields(a.text) {
+				for part := range strings.FieldsSeq(a.text) {
 					setDepartment(&x.Department, part)
 				}
 				return x

@@ -143,7 +143,7 @@ func parseIncomingMail(rest string) desk.Command {
 		BodyHash: FileHash(text), Blob: FileHash(rest), DedupeKey: FileHash(rest),
 	}
 
-	for _, part := range strings.Fields(head) {
+	for part := range strings.FieldsSeq(head) {
 		name, value, _ := strings.Cut(part, "=")
 		first, second, _ := strings.Cut(value, ".")
 		n := parseNumber(first)

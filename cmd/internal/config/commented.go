@@ -41,8 +41,8 @@ func (c *Config) EncodeWithComments() ([]byte, error) {
 
 	for line := range strings.Lines(sample) {
 		line = strings.TrimRight(line, "\n")
-		if strings.HasPrefix(line, "[") {
-			section, _, _ = strings.Cut(strings.TrimPrefix(line, "["), "]")
+		if after, ok := strings.CutPrefix(line, "["); ok {
+			section, _, _ = strings.Cut(after, "]")
 			pendingHeader = "\n" + line + "\n"
 		}
 

@@ -127,7 +127,7 @@ func literal(t reflect.Type, value string) string {
 		}
 
 		var items []string
-		for _, v := range strings.Split(value, ",") {
+		for v := range strings.SplitSeq(value, ",") {
 			v = strings.TrimSpace(v)
 			if v != "" {
 				items = append(items, quote(v))

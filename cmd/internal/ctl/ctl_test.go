@@ -8,6 +8,7 @@ import (
 	"errors"
 	"io"
 	"log/slog"
+	"maps"
 	"net"
 	"os"
 	"path/filepath"
@@ -41,9 +42,7 @@ func start(t *testing.T, dir string, more map[string]Handler) *Server {
 		"odd":  func(context.Context, json.RawMessage) (any, error) { return func() {}, nil },
 	}
 
-	for k, h := range more {
-		handlers[k] = h
-	}
+	maps.Copy(handlers, more)
 
 	s, err := Listen(dir, handlers, slog.New(slog.DiscardHandler))
 	if err != nil {

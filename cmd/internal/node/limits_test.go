@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"mime/multipart"
 	"net/http"
 	"net/url"
@@ -141,9 +142,7 @@ func TestPatronSizeLimits(t *testing.T) {
 
 	ask := func(fields url.Values, files ...string) error {
 		form := url.Values{"question": {"Where?"}, "email": {"ada@patron.test"}}
-		for name, values := range fields {
-			form[name] = values
-		}
+		maps.Copy(form, fields)
 		return tryRequest(d.multipartRequest("/form/"+department, form, files...))
 	}
 	field := func(name string) func(int) error {

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"net/url"
 	"slices"
 	"testing"
@@ -24,9 +25,7 @@ func TestProviderClaimFormats(t *testing.T) {
 			"oid": "cb7eda1b-d09a-40ae-b8bb-37836ebc6abd", "tid": "833ced3d-cb2e-41de-92f1-29e2af035ddc", "ver": "2.0",
 			"preferred_username": "Maya.Ortiz@university.example", "name": "Maya Ortiz",
 		}
-		for k, v := range more {
-			said[k] = v
-		}
+		maps.Copy(said, more)
 		return said
 	}
 

@@ -21,7 +21,7 @@ func TestHeadingsAreUnambiguous(t *testing.T) {
 	for kind, names := range all {
 		holds := map[string]string{}
 		for what, headings := range names {
-			for _, h := range strings.Fields(strings.ReplaceAll(headings, " | ", " ")) {
+			for h := range strings.FieldsSeq(strings.ReplaceAll(headings, " | ", " ")) {
 				if sheet.Key(h) != h {
 					t.Errorf("%s: %q of %s is no key", kind, h, what)
 				}

@@ -4,6 +4,7 @@ package staff_test
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -84,9 +85,7 @@ func tryFrame(t *testing.T, right frameRight, role desk.Role, department string)
 	b.Past = nil
 	before := departmentState(d)
 	f := stafftest.Object{"type": right.frame, "id": "frame-0001", "chat": d.Waiting}
-	for k, x := range right.with {
-		f[k] = x
-	}
+	maps.Copy(f, right.with)
 
 	b.Send(f)
 	b.Send(stafftest.Object{"type": "ping"}) // frames are taken in order

@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"io"
+	"maps"
 	"mime/multipart"
 	"net/http"
 	"net/http/httptest"
@@ -80,9 +81,7 @@ func (h *testDesk) do(who desk.Actor, x desk.Command) {
 func (h *testDesk) send(node int, method, address string, header http.Header, body io.Reader) (int, string, http.Header) {
 	h.t.Helper()
 	r := httptest.NewRequest(method, address, body)
-	for name, v := range header {
-		r.Header[name] = v
-	}
+	maps.Copy(r.Header, header)
 	w := httptest.NewRecorder()
 	h.nodes[node].ServeHTTP(w, r)
 	return w.Code, w.Body.String(), w.Header()

@@ -5,6 +5,7 @@ package webtest
 import (
 	"context"
 	"errors"
+	"slices"
 	"sync"
 
 	"github.com/chromedp/cdproto/cdp"
@@ -71,6 +72,6 @@ func (b *Browser) Console() func() []string {
 	return func() []string {
 		mu.Lock()
 		defer mu.Unlock()
-		return shown[:len(shown):len(shown)]
+		return slices.Clip(shown)
 	}
 }

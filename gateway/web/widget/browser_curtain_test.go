@@ -28,7 +28,7 @@ func TestBrowserCurtainConcealsOnlyPrivateText(t *testing.T) {
 		$("#text").dispatchEvent(new Event("input", {bubbles: true}));
 		got.typed = draftShown();
 	})()`)
-	for _, want := range strings.Fields("got.status got.box !got.messages !got.draft !got.clickable got.typed") {
+	for want := range strings.FieldsSeq("got.status got.box !got.messages !got.draft !got.clickable got.typed") {
 		if !c.isTrue(want) {
 			t.Errorf("got false, want true: %s", want)
 		}

@@ -126,7 +126,7 @@ func TestHostedFormAcceptsTenFullAnswers(t *testing.T) {
 	want := "Help\n"
 	h.changeReference(func(d *desk.Department) {
 		d.Questions = nil
-		for _, name := range strings.Fields("a b c d e f g h i file") {
+		for name := range strings.FieldsSeq("a b c d e f g h i file") {
 			d.Questions = append(d.Questions, desk.CustomField{Name: name, Multiline: true})
 			body += textPart("field."+name, strings.ReplaceAll(answer, "\n", "\r\n"))
 			want += "\n" + name + ": " + answer

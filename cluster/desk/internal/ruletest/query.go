@@ -89,7 +89,7 @@ func (w *world) call(method reflect.Value, args []string) (result reflect.Value,
 	var results []any
 	for _, out := range method.Call(in) {
 		if out.Type() == reflect.TypeFor[error]() {
-			err, _ = out.Interface().(error)
+			err, _ = reflect.TypeAssert[error](out)
 		} else {
 			results = append(results, out.Interface())
 		}

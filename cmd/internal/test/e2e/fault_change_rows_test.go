@@ -149,8 +149,7 @@ func (g *rig) mustRun(args ...string) string {
 	g.t.Helper()
 	out, err := testenv.Command(g.program, args...).Output()
 	if err != nil {
-		var exit *exec.ExitError
-		if errors.As(err, &exit) {
+		if exit, ok := errors.AsType[*exec.ExitError](err); ok {
 			g.t.Fatalf("refdesk %q: %v: %s", args, err, exit.Stderr)
 		}
 		g.t.Fatal(err)

@@ -307,7 +307,7 @@ func (x *trial) installs() {
 // killChildren kills what a process has started: a tracer that is killed leaves its program running.
 func killChildren(pid int) {
 	data, _ := os.ReadFile(fmt.Sprintf("/proc/%d/task/%d/children", pid, pid))
-	for _, f := range strings.Fields(string(data)) {
+	for f := range strings.FieldsSeq(string(data)) {
 		if child, err := strconv.Atoi(f); err == nil {
 			_ = syscall.Kill(child, syscall.SIGKILL)
 		}

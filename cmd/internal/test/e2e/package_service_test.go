@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -75,7 +76,7 @@ func (s system) reloads() {
 		s.t.Fatal(err)
 	}
 	put := func(more string) {
-		if err := os.WriteFile(file, append(good[:len(good):len(good)], more...), 0o600); err != nil {
+		if err := os.WriteFile(file, append(slices.Clip(good), more...), 0o600); err != nil {
 			s.t.Fatal(err)
 		}
 	}

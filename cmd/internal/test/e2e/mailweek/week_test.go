@@ -5,6 +5,7 @@ package mailweek
 import (
 	"context"
 	"fmt"
+	"maps"
 	"net/http"
 	"net/http/httptest"
 	"net/url"
@@ -156,7 +157,7 @@ func (w *week) writes(m weekMail, more ...string) string {
 		head = append(head, "Cc: "+m.cc)
 	}
 	raw := strings.Join(head, "\r\n") + "\r\n\r\n" + strings.ReplaceAll(m.text, "\n", "\r\n") + "\r\n"
-	for _, a := range strings.Split(strings.Trim(to+", "+m.cc, ", "), ", ") {
+	for a := range strings.SplitSeq(strings.Trim(to+", "+m.cc, ", "), ", ") {
 		w.gmail.Inject(address, a, raw)
 	}
 	w.sent = append(w.sent, sentByPatron{name: name, address: address, subject: m.subject, id: id})
@@ -239,9 +240,7 @@ func (w *week) press(page, action string, change url.Values) string {
 	if !found {
 		w.t.Fatalf("the page has no form for %s", action)
 	}
-	for name, values := range change {
-		fields[name] = values
-	}
+	maps.Copy(fields, change)
 	w.forms++
 	fields.Set("key", fmt.Sprintf("week-form-%d", w.forms))
 	r := httptest.NewRequest(http.MethodPost, "https://staff.desk.example"+action, strings.NewReader(fields.Encode()))
@@ -341,9 +340,7 @@ func (w *week) bulk(state, action string, change url.Values, numbers ...string) 
 	w.t.Helper()
 	page := w.page("/tickets?state=" + state)
 	fields, _ := formFields(page, "/tickets/close")
-	for name, values := range change {
-		fields[name] = values
-	}
+	maps.Copy(fields, change)
 	fields["ticket"] = numbers
 	w.forms++
 	fields.Set("key", fmt.Sprintf("week-form-%d", w.forms))

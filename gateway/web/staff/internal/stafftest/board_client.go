@@ -57,9 +57,7 @@ func (v *Live) OpenBoard(token string, hello Object) *BoardClient {
 	b := &BoardClient{T: v.T, Conn: conn}
 	v.T.Cleanup(func() { _ = conn.CloseNow() })
 	frame := Object{"type": "hello", "page": "page-0123456789", "account": v.accountOf(token), "holds": true}
-	for k, x := range hello {
-		frame[k] = x
-	}
+	maps.Copy(frame, hello)
 
 	b.Send(frame)
 	for {
