@@ -36,7 +36,7 @@ func runRekey(ctx context.Context, in *invocation) error {
 	fmt.Fprintf(in.stdout, `Store a copy of %s somewhere safe, such as the library's password manager: new backups can only be opened with it.
 Keep the old key there too, as long as you keep older backups. It is in %s.
 If the old key was stolen along with a disk or a backup, also replace mail passwords, webhooks and two-factor secrets.
-The manual has the full list: docs/operations/troubleshooting.md, "Rotate the desk key".
+The manual has the full list: docs/operations/backup.md, "Rotate the desk key".
 `, filepath.Join(in.dir, keyring.File), old)
 	return nil
 }

@@ -58,6 +58,6 @@ func (m *Monitor) portProxyProblems() []problem {
 		title: "Patrons share one IP address at " + m.Store.NodeID,
 		text: fmt.Sprintf("Patrons reach %s through the container's port proxy at %s, so they share one rate limit and "+
 			"bans apply only to a browser. Use host networking, or accept this by adding that address to "+
-			"http.campus_networks; see docs/operations/automation.md.", m.Store.NodeID, addr),
+			"http.campus_networks; see docs/operations/configuration.md.", m.Store.NodeID, addr),
 	}}
 }

@@ -373,9 +373,8 @@ func (m *manual) settings(x *machine) {
 	x.assertOutput("texts.years", m.next("refdesk settings"))
 	x.assertOutput("Accepts a number from 1 to 100", m.next("refdesk settings texts.years"))
 	x.assertOutput("texts.years is 3", m.next("refdesk settings texts.years 3"))
+	x.assertOutput("campus.networks is 192.0.2.0/24", m.next("refdesk settings campus.networks"))
 	x.assertOutput("You need desk.key to restore it", m.nextOn(backupPage, "refdesk backup"))
-	m.skip("make run", "the other tests here run the demo")
-	m.skip("make run", "the same with three nodes")
 }
 
 // writes puts the lines of a page that begin with first into the machine's configuration, below a line of it or at its end.
@@ -544,12 +543,15 @@ func (m *manual) restore(old *machine, join [3]string, lose func()) *machine {
 	new.until(regexp.MustCompile(`This desk has a single node`))
 	backUpAndVerify := m.next("refdesk backup") + " && " + m.next("refdesk verify")
 	new.assertOutput("no objections", backUpAndVerify, "/var/backups", m.dir+"/backups", "$(date +%F)", "today")
-	new.assertOutput("The desk has a new key", m.next("refdesk rekey"))
+
+	verifyWithKey := m.nextOn(backupPage, "refdesk verify /backups")
+	verifyChecksums := m.nextOn(backupPage, "refdesk verify /backups")
+	new.assertOutput("The desk has a new key", m.nextOn(backupPage, "refdesk rekey"))
 	new.assertOutput("is sound", "refdesk check")
 
 	new.assertOutput("no objections", m.next("refdesk verify"))
-	new.assertOutput("no objections", m.nextOn(backupPage, "refdesk verify /backups"))
-	new.assertOutput("the checksums match the manifest", m.nextOn(backupPage, "refdesk verify /backups"))
+	new.assertOutput("no objections", verifyWithKey)
+	new.assertOutput("the checksums match the manifest", verifyChecksums)
 	return new
 }
 
