@@ -136,8 +136,8 @@ func constants(t *testing.T, file, prefix string) []string {
 	return out
 }
 
-// The OpenAPI document lists every error code and event kind, and the API manual mentions its paths
-// and fields.
+// The OpenAPI document lists every error code and event kind, and describes the fields of requests and
+// responses. The API manual names its paths, and explains the errors, events and frames.
 func TestEverythingIsDocumented(t *testing.T) {
 	doc := readContract(t)
 	guide, err := os.ReadFile("../../../docs/reference/api.md")
@@ -164,8 +164,19 @@ func TestEverythingIsDocumented(t *testing.T) {
 		t.Errorf("kinds of event in the code (-) and in docs/openapi.json (+):\n%s", diff)
 	}
 
+	for _, name := range []string{
+		"Department", "OpenChat", "Opened", "Chat", "Message", "File", "SentFile", "Seen", "Typing", "Contact",
+		"Field", "Rating", "Recipient", "Question", "Asked", "FAQs", "FAQ", "FAQEntries", "FAQEntry", "Vote",
+	} {
+		for field, schema := range doc.Components.Schemas[name].Value.Properties {
+			if schema.Value.Description == "" {
+				t.Errorf("docs/openapi.json does not say what %s.%s is", name, field)
+			}
+		}
+	}
+
 	words := slices.Concat(codes, mapped("Event"), mapped("ClientFrame"), mapped("ServerFrame"))
-	for _, name := range []string{"Department", "OpenChat", "Opened", "Chat", "Events", "Message", "File", "SentFile", "Event-file", "Seen", "Typing", "Contact", "Problem", "Field", "Rating", "Recipient", "Question", "Asked", "FAQs", "FAQ", "FAQEntries", "FAQEntry", "Vote"} {
+	for _, name := range []string{"Events", "Event-file", "Problem"} {
 		words = slices.AppendSeq(words, maps.Keys(doc.Components.Schemas[name].Value.Properties))
 	}
 
