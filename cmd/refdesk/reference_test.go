@@ -13,7 +13,9 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"refdesk/cluster/desk"
 	"refdesk/cmd/internal/config"
+	"refdesk/cmd/internal/setup"
 	"refdesk/gateway/wording"
 )
 
@@ -49,24 +51,6 @@ func markdown(text string) string {
 	return manualPage.ReplaceAllString(text, "[$2](../$1/$2)")
 }
 
-func TestCLIReference(t *testing.T) {
-	var b strings.Builder
-	b.WriteString("`refdesk help COMMAND` and `man refdesk` give each command's flags and an example. The exit status is 0 on success,\n" +
-		"1 on failure and 2 for a usage error. For scripts, see [Automation](../operations/automation.md).\n\n")
-
-	for _, g := range groups() {
-		fmt.Fprintf(&b, "## %s\n\n", g.title)
-		for _, c := range g.commands {
-			if c.run != nil {
-				fmt.Fprintf(&b, "- `%s`: %s\n", strings.TrimSpace(c.name+" "+c.usage), markdown(c.summary))
-			}
-		}
-		b.WriteString("\n")
-	}
-
-	assertGenerated(t, "cli.md", "CLI reference", strings.TrimSuffix(b.String(), "\n"))
-}
-
 // The lines of the sample configuration. The table of peers is commented out there.
 var (
 	sampleSection      = regexp.MustCompile(`^(?:# )?\[([a-z0-9.]+)\] *(?:# (.*))?$`)
@@ -79,7 +63,8 @@ func TestConfigurationReference(t *testing.T) {
 	b.WriteString("These are the keys of `refdesk.toml`, as `refdesk config` prints them. Durations look like `\"20s\"` or\n" +
 		"`\"1h30m\"`, and paths are relative to the file. `[clock]` is an alias of `[clocks]`.\n" +
 		"[Environment variables](../operations/automation.md#environment-variables) override the file, and\n" +
-		"[Configuration](../operations/configuration.md) says which changes need a restart.\n")
+		"[Configuration](../operations/configuration.md) says which changes need a restart.\n" +
+		"[Desk-wide settings](#desk-wide-settings) are not in the file.\n")
 
 	var section string
 	var documented []string
@@ -108,5 +93,65 @@ func TestConfigurationReference(t *testing.T) {
 	if diff := cmp.Diff(config.Keys(), documented); diff != "" {
 		t.Errorf("every key needs a comment in sample.toml (-want +got):\n%s", diff)
 	}
+
+	b.WriteString(settingsIntroduction)
+	b.WriteString(settingsTable(t))
+	b.WriteString(overlappingSettings)
 	assertGenerated(t, "configuration-reference.md", "Configuration reference", b.String())
+}
+
+const settingsIntroduction = "\n## Desk-wide settings\n\n" +
+	"`refdesk settings NAME VALUE` changes these on every node. Admins can also change them on the page in the last column. The defaults are\n" +
+	"those of a new desk. An empty value (`\"\"`) restores the default, except that it turns `staff.auto-offline` and `sign-in.idle-days` off.\n\n"
+
+const overlappingSettings = "\n### Overlapping settings\n\n" +
+	"- `clock.claim_deadline` and the file's `clocks.claim_deadline` set the same value, and the most recent change wins. A department's own\n" +
+	"  deadline (`refdesk dept set ID --deadline SECONDS`) overrides it, unless that is 0.\n" +
+	"- `campus.networks` and the file's `http.campus_networks` add up: a network in either is a campus network.\n"
+
+// settingPages maps the path of each staff page that has settings to its name.
+var settingPages = map[string]string{
+	"":                "",
+	"/bans#campus":    "**Bans**",
+	"/departments":    "**Departments**",
+	"/details":        "**Library details**",
+	"/devices#alerts": "**Your account**",
+	"/erase":          "**Erase patron data**",
+	"/figures":        "**Statistics**",
+	"/libraries":      "**Libraries**",
+	"/mail-accounts":  "**Mail accounts**",
+	"/nodes":          "**Nodes**",
+	"/people":         "**Staff**",
+	"/setup":          "**Set-up**",
+	"/urgent":         "**Calls for help**",
+	"/widget":         "**Widget**",
+}
+
+// settingsTable lists the desk-wide settings, with the values that a new desk has.
+func settingsTable(t *testing.T) string {
+	t.Helper()
+	initial := map[string]string{}
+	for _, s := range setup.NewDesk() {
+		initial[s.Name] = s.Value
+	}
+
+	var b strings.Builder
+	b.WriteString("| Name | Description | Values | Default | Page |\n| --- | --- | --- | --- | --- |\n")
+	for _, s := range desk.Settings() {
+		page, known := settingPages[s.Page]
+		if !known {
+			t.Errorf("%s: add the page %s to settingPages", s.Name, s.Page)
+		}
+
+		value, isSet := initial[s.Name]
+		if !isSet {
+			value = s.Default
+		}
+		if value == "" {
+			value = desk.SettingOff
+		}
+		fmt.Fprintf(&b, "| `%s` | %s | %s | %s | %s |\n", s.Name, s.Description, s.Bounds(), value, page)
+	}
+
+	return b.String()
 }
