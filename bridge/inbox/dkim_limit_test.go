@@ -7,7 +7,8 @@ import (
 	"testing"
 )
 
-// The values are those of docs/reference/limits.md. A header includes the empty line that ends it.
+// The limit on signatures is that of docs/reference/limits.md, and the others guard the verifier.
+// A header includes the empty line that ends it.
 func TestDocumentedDKIMLimits(t *testing.T) {
 	within := func(message string) bool { return withinDKIMLimits(strings.NewReader(message + "text\r\n")) }
 	for name, c := range map[string]struct {

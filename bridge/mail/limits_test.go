@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-// The values are those of docs/reference/limits.md.
+// The limits on folding are those of docs/reference/limits.md. The others guard the parser.
 func TestDocumentedLimits(t *testing.T) {
 	const multipart = "Content-Type: multipart/mixed; boundary=b\n\n"
 	repeat := strings.Repeat
