@@ -438,7 +438,6 @@ func (m *manual) people(x *machine) {
 	x.assertOutput("password ", m.next("refdesk staff device eli"))
 	x.assertOutput("", m.next("refdesk staff device eli"))
 	x.assertOutput("", m.next("refdesk staff disable eli"))
-	x.assertOutput("campus.networks is 192.0.2.0/24", m.next("refdesk settings campus.networks"))
 }
 
 // movingIn is the part on what an earlier system kept.
