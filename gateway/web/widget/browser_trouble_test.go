@@ -55,6 +55,54 @@ func TestBrowserOldTablet(t *testing.T) {
 	}
 }
 
+// withoutHas drops each rule that uses :has(), as Chrome 90 and Firefox 98 do.
+const withoutHas = `addEventListener("load", () => {
+	const prune = (parent) => {
+		for (const [i, rule] of [...parent.cssRules].entries().toArray().reverse()) {
+			if (rule.selectorText?.includes(":has(")) parent.deleteRule(i);
+			else if (rule.cssRules) prune(rule);
+		}
+	};
+	[...document.styleSheets].forEach(prune);
+	window.pruned = true;
+})`
+
+func TestBrowserNoticesWithoutHas(t *testing.T) {
+	t.Parallel()
+	b := newBrowser(t)
+	h := newTestDesk(t, options{})
+	h.changeReference(addTexts)
+	b.Inject(withoutHas)
+
+	b.Navigate(h.urls[0] + "/chat/reference")
+	b.until(`window.pruned && !$("#start").hidden`)
+	b.ask("Is anybody there?")
+	b.until(`$("#app").dataset.phase === "waiting"`)
+	for _, want := range []string{
+		`$("#waiting-outage").checkVisibility()`,
+		`$("#waiting-greeting").checkVisibility()`,
+		`$("#after").offsetHeight === 0`,
+	} {
+		if !b.isTrue(want) {
+			t.Errorf("while the patron waits, want %s", want)
+		}
+	}
+
+	h.missNewestChat()
+	b.until(`$("#unanswered-text").checkVisibility() && !$("#waiting-greeting").checkVisibility()`)
+
+	h.as("ana", &desk.SetDuty{})
+	b.run(`$("#again").click()`)
+	b.until(`$("#app").dataset.way === "mail" && $("#outage").checkVisibility()`)
+	b.write("#email", "mia@patron.example")
+	b.write("#question", "And the globes?")
+	b.run(`$("#start-button").click()`)
+	b.until(`$("#receipt-text").checkVisibility()`)
+	if b.isTrue(`$("#outage").checkVisibility() || $("#notice").checkVisibility()`) {
+		t.Error("the notices stand above the receipt")
+	}
+}
+
 // If the widget cannot run, it falls back to a link. If the chat page cannot run either, it shows the
 // plain form.
 func TestBrowserPlainLink(t *testing.T) {

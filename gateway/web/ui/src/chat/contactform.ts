@@ -87,12 +87,12 @@ export class ContactForm {
 
   private async send(): Promise<void> {
     const button = $<HTMLButtonElement>("contact-yes");
-    if (button.ariaDisabled) return;
-    button.ariaDisabled = "true"; // with the property disabled it would lose the focus
+    if (button.hasAttribute("aria-disabled")) return;
+    button.setAttribute("aria-disabled", "true"); // with the property disabled it would lose the focus
     const email = this.field.value.trim();
     await this.kept;
     const good = await this.submit(email);
-    button.ariaDisabled = null;
+    button.removeAttribute("aria-disabled");
     setText($("contact-note"), good ? "" : t("contact.failed"));
     this.showStep(true);
     if (good) {

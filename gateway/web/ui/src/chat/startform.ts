@@ -249,11 +249,11 @@ export class StartForm {
     if (fields instanceof HTMLElement) return this.showError(fieldError(fields as HTMLInputElement), fields);
     this.showError("");
     this.busy = true;
-    button.ariaDisabled = "true"; // with the property disabled it would lose the focus
+    button.setAttribute("aria-disabled", "true"); // with the property disabled it would lose the focus
     button.textContent = t(mail ? "ask.sending" : "starting");
     const trouble = mail ? await this.sendQuestion(text, to, fields) : await this.startChat(text, to, fields);
     this.busy = false;
-    button.ariaDisabled = null;
+    button.removeAttribute("aria-disabled");
     this.render();
     if (trouble) this.showFailure(text, trouble);
   }
@@ -342,6 +342,7 @@ export class StartForm {
     setText($("availability"), "");
     helpline.because("unanswered", true);
     $("asked").hidden = false;
+    $("pre").classList.add("has-receipt");
     this.showCleared(false);
     // The library's own text thanks the patron.
     if (document.getElementById("receipt-text")) $("asked-text").replaceChildren(make("b", "", t("form.number", { number })), " ", t("ask.why"));
@@ -358,6 +359,7 @@ export class StartForm {
     this.receiptTimeout?.abort();
     this.prefersMail = false;
     $("asked").hidden = true;
+    $("pre").classList.remove("has-receipt");
     setText($("asked-text"), "");
     showAddress($("asked-address"), "");
   }

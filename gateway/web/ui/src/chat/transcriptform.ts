@@ -57,16 +57,16 @@ export class TranscriptForm {
   private async send(): Promise<void> {
     const button = $<HTMLButtonElement>("letter-send");
     const email = this.field.value.trim();
-    if (button.ariaDisabled) return;
+    if (button.hasAttribute("aria-disabled")) return;
     if (!looksLikeEmail(email)) return this.showError("need.email");
     const doubt = addressQuestion(email);
     if (doubt && email !== this.short) {
       this.short = email;
       return this.showError(doubt);
     }
-    button.ariaDisabled = "true"; // with the property disabled it would lose the focus
+    button.setAttribute("aria-disabled", "true"); // with the property disabled it would lose the focus
     const got = await this.submit(email);
-    button.ariaDisabled = null;
+    button.removeAttribute("aria-disabled");
     if ($("letter").hidden) return; // the chat was reopened meanwhile
     if (!got.ok) return this.showError(errorTexts[got.problem.code] ?? "contact.failed");
     this.close();

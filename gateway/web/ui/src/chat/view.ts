@@ -676,7 +676,8 @@ export class ChatView {
       mail: setup.mail && !c.lost && !wanted && this.saved.opening.keep_transcript !== false,
       back: c.canReturn && !c.given,
     });
-    $("after").classList.toggle("empty", !step && !wanted && !over);
+    const showsUnanswered = $("after").querySelector("#unanswered:not([hidden]), #partner-unanswered:not([hidden])");
+    $("after").classList.toggle("empty", !step && !wanted && !over && !showsUnanswered);
     this.scrollForStep(step, wasAtEnd);
     this.pointToOutcome();
     this.attention.setNotice(noticeText(m, c, step), this.lastSeq);
