@@ -31,15 +31,15 @@ func (c chromium) Navigate(url string)      { c.Do(chromedp.Navigate(url)) }
 func (c chromium) Resize(width, height int) { c.Screen.Resize(int64(width), int64(height)) }
 func (c chromium) Type(keys string)         { c.Press(keys) }
 
-// engineTab is a tab in either engine, in which Ana is signed in.
+// engineTab is a tab in either engine, in which a staff member is signed in.
 type engineTab struct {
 	engine
 	t    *testing.T
 	live *stafftest.Live
 }
 
-// inBothEngines runs test in Chromium and in WebKit, each with its own library.
-func inBothEngines(t *testing.T, test func(b engineTab)) {
+// inBothEngines runs test in Chromium and in WebKit, each with its own library, signed in as account.
+func inBothEngines(t *testing.T, account string, test func(b engineTab)) {
 	for _, name := range []string{"Chromium", "WebKit"} {
 		t.Run(name, func(t *testing.T) {
 			b := engineTab{t: t, live: stafftest.NewLive(t)}
@@ -52,7 +52,7 @@ func inBothEngines(t *testing.T, test func(b engineTab)) {
 			b.Resize(webtest.LaptopWidth, webtest.LaptopHeight)
 			b.open("/sign-in?next=%2Fboard")
 			b.waitFor(`$("#username").focus(), true`)
-			b.Type("ana\t" + stafftest.Password + "\r")
+			b.Type(account + "\t" + stafftest.Password + "\r")
 			b.waitFor(`$("#lists").dataset.live`)
 			test(b)
 		})
@@ -88,7 +88,7 @@ func (b engineTab) check(state string) {
 }
 
 func TestBrowserChatsWithinReach(t *testing.T) {
-	inBothEngines(t, func(b engineTab) {
+	inBothEngines(t, "ana", func(b engineTab) {
 		n := b.live.OpenChat("p1", "Priya Shah", "Do you have old maps of the harbour?")
 		b.live.Do("ana", &desk.ClaimChat{Chat: n})
 		for i := range 15 {
@@ -114,7 +114,7 @@ func TestBrowserChatsWithinReach(t *testing.T) {
 }
 
 func TestBrowserTicketWithinReach(t *testing.T) {
-	inBothEngines(t, func(b engineTab) {
+	inBothEngines(t, "ana", func(b engineTab) {
 		for _, name := range []string{"course", "campus", "referral", "level"} { // they push Edit patron down
 			b.live.DoAsAdmin(&desk.SetCustomField{Department: "reference", Field: desk.CustomField{Name: name}})
 		}
@@ -133,5 +133,20 @@ func TestBrowserTicketWithinReach(t *testing.T) {
 		b.waitFor(`$("#text").focus(), $("#text").select(), true`)
 		b.Type("b")
 		b.waitFor(`$("#text").offsetHeight === emptyHeight`)
+	})
+}
+
+// The text of a select's option must not widen the page, as it can in WebKit.
+func TestBrowserLongOptionsWithinReach(t *testing.T) {
+	inBothEngines(t, "lena", func(b engineTab) {
+		name := "Special Collections, University Archives and Records Management"
+		b.live.DoAsAdmin(&desk.SetDepartment{Department: desk.Department{ID: "reference", Name: name, Default: true}})
+		b.Resize(webtest.PhoneWidth, webtest.PhoneHeight)
+
+		for _, path := range []string{"/tickets/new", "/widget?department=reference"} {
+			b.open(path)
+			b.waitFor(`$("#department [value=reference]").selected = true`)
+			b.Reachable(path)
+		}
 	})
 }
