@@ -64,6 +64,7 @@ type layoutData struct {
 	Flash      *flash
 	Key        string // idempotency key for the page's forms
 	Dock       bool
+	HasChats   bool // lets the dock make room for the user's chats before they arrive over the socket
 	Banner     *problemBanner
 	// TrialWarning is the result of Config.TrialWarning.
 	TrialWarning string
@@ -119,6 +120,10 @@ func (s *Service) Render(w http.ResponseWriter, r *http.Request, who *Identity, 
 		}
 
 		v.Dock = s.Dock && who.Role >= desk.RoleTrainee
+		if v.Dock {
+			countOwn := func(rd desk.Reader) int { return len(rd.Chats(desk.ChatFilter{Owner: who.Account})) }
+			v.HasChats = s.badgeCount(r.Context(), who, countOwn) > 0
+		}
 
 		v.Banner = s.bannerFor(who, name)
 		v.Nav = s.nav(r.Context(), who, p.Section)
