@@ -223,7 +223,7 @@ func FormatHours(hours []desk.OpeningSpan) string {
 
 	var days [7][]string
 	for _, o := range hours {
-		days[o.Weekday%7] = append(days[o.Weekday%7], fmt.Sprintf("%d:%02d-%d:%02d", o.From/60, o.From%60, o.To/60, o.To%60))
+		days[o.Weekday%7] = append(days[o.Weekday%7], formatSpan(o))
 	}
 
 	var out []string
@@ -245,4 +245,15 @@ func FormatHours(hours []desk.OpeningSpan) string {
 	}
 
 	return strings.Join(out, ", ")
+}
+
+// formatSpan formats the times of a span. Night hours get leading zeros, without which ParseHours
+// refuses them as ambiguous.
+func formatSpan(o desk.OpeningSpan) string {
+	from := fmt.Sprintf("%d:%02d", o.From/60, o.From%60)
+	to := fmt.Sprintf("%d:%02d", o.To/60, o.To%60)
+	if _, err := ParseShiftTimes(from, to); IsNightHours(err) {
+		return fmt.Sprintf("%05s-%05s", from, to)
+	}
+	return from + "-" + to
 }

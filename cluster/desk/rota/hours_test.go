@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"refdesk/cluster/desk"
 )
 
 func TestParseHours(t *testing.T) {
@@ -71,6 +73,18 @@ func TestHoursThatMayStartAtDawnWarn(t *testing.T) {
 	} {
 		if _, got, err := ParseHours(text); err != nil || strings.Join(got, "") != want {
 			t.Errorf("%s: got %q, %v, want %q", text, got, err, want)
+		}
+	}
+}
+
+func TestFormattedHoursCanBeEnteredAgain(t *testing.T) {
+	for from := uint16(0); from < 1440; from += 30 {
+		for to := from + 30; to <= 1440; to += 30 {
+			want := []desk.OpeningSpan{{Weekday: 1, From: from, To: to}}
+			text := FormatHours(want)
+			if got, _, err := ParseHours(text); err != nil || !slices.Equal(got, want) {
+				t.Errorf("ParseHours(%q) = %v, %v, want %v", text, got, err, want)
+			}
 		}
 	}
 }
