@@ -135,7 +135,8 @@ func (m *Members) CatchUp(ctx context.Context, progress func(applied, last uint6
 
 		leader, _ := m.node.Leader()
 		progress(s.applied, target)
-		caughtUp := s.applied > 0 && s.applied+maxPromotionLag/8 >= last
+		// Until it has a level, the node can't tell whether it is able to replay the log.
+		caughtUp := m.node.Level() >= desk.Floor && s.applied+maxPromotionLag/8 >= last
 		if leader != "" && caughtUp && slices.Contains(m.node.Members(), m.cfg.ID) {
 			return nil
 		}

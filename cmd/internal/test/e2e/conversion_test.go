@@ -255,3 +255,35 @@ func TestConversionAcceptsRefusalAfterKill(t *testing.T) {
 		t.Errorf("got log %s, want the name of the refused command", log)
 	}
 }
+
+// The log of a young desk of 0.15.0 begins below Floor, so a newer node cannot replay it.
+func TestJoinWaitsUntilYoungDeskIsUpgraded(t *testing.T) {
+	testenv.Integration(t)
+	t.Parallel()
+	d := newOldDesk(t, compat.FifteenthRelease, 1)
+	joiner := (&trial{rig: d.rig}).newcomer("late")
+
+	output := &watched{want: "Waiting for an up-to-date copy", seen: make(chan struct{})}
+	join := testenv.Command(d.current, joiner.words...)
+	join.Stdout = output
+	join.Stderr = output
+	mustSucceed(t, join.Start())
+	t.Cleanup(func() { _ = join.Process.Kill() })
+	exited := make(chan error, 1)
+	go func() { exited <- join.Wait() }()
+
+	select {
+	case <-output.seen:
+	case err := <-exited:
+		t.Fatalf("join ended with %v, want it to wait:\n%s", err, output.text.String())
+	}
+
+	d.serveWith(d.current, 0)
+	if err := <-exited; err != nil {
+		t.Fatalf("join: %v\n%s", err, output.text.String())
+	}
+
+	d.nodes = append(d.nodes, joiner.as)
+	d.serveWith(d.current, 1)
+	d.assertConverted()
+}
