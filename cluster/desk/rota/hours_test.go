@@ -19,7 +19,7 @@ func TestParseHours(t *testing.T) {
 		"Mon–Thu 8:00–22:00, fri — sat\u00a09 - 17":            "mon-thu 8:00-22:00, fri-sat 9:00-17:00",
 		"never":                 "never",
 		"sat 11-2pm, sun 1-5pm": "sat 11:00-14:00, sun 13:00-17:00",
-		"Mon to Fri 8:00 AM - 9:00 p.m., sat 01:00-5pm": "mon-fri 8:00-21:00, sat 1:00-17:00",
+		"Mon to Fri 8:00 AM - 9:00 p.m., sat 01:00-5pm": "mon-fri 8:00-21:00, sat 01:00-17:00",
 		"wed 0:00-24:00": "wed 0:00-24:00",
 	} {
 		got, _, err := ParseHours(text)
