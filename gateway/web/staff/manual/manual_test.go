@@ -47,6 +47,15 @@ func TestNoDeadLinks(t *testing.T) {
 	}
 }
 
+func TestIndexOmitsDevelopmentPages(t *testing.T) {
+	body := string(loadManual(t)[rootURL].Body)
+	for text, want := range map[string]bool{"/help/reference/performance": true, "Development": false, "development/": false} {
+		if got := strings.Contains(body, text); got != want {
+			t.Errorf("index contains %q: got %t, want %t", text, got, want)
+		}
+	}
+}
+
 func TestEveryStaffPageHasATopic(t *testing.T) {
 	// These are general pages, or are shown without the menu.
 	exempt := []string{"layout", "manual", "trouble", "sign_in", "sign_in_code", "forgot", "link", "disown", "upload"}

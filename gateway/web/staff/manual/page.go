@@ -26,6 +26,10 @@ import (
 
 const rootURL = "/help"
 
+// endMarker ends the part of a file that Help shows. The index lists the pages for developers
+// below it, because they are not embedded.
+const endMarker = "<!-- Help omits the rest of this page. -->"
+
 // page is a rendered Markdown file.
 type page struct {
 	URL, Title string
@@ -88,7 +92,8 @@ func parseMarkdown(source []byte) ([]*html.Node, error) {
 }
 
 func renderPage(file string, source []byte) (*page, error) {
-	blocks, err := parseMarkdown(source)
+	shown, _, _ := bytes.Cut(source, []byte(endMarker))
+	blocks, err := parseMarkdown(shown)
 	if err != nil {
 		return nil, err
 	}
