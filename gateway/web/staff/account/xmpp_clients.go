@@ -74,11 +74,11 @@ func (s xmppSettings) server(tls bool) string {
 // change. The instructions in docs/staff/clients.md are generated from this list.
 func xmppClients() []xmppClient {
 	return []xmppClient{
-		{"gajim", "Gajim", "Windows, Linux, macOS", `Gajim goes away after five idle minutes, and then silences its alerts. Under Preferences → Status, turn off “Auto Away” and “Auto Not Available”, before or right after signing in.
+		{"gajim", "Gajim", "Windows, Linux, macOS", `Gajim goes away after five idle minutes, and then silences its alerts. Under Preferences > Status, turn off “Auto Away” and “Auto Not Available”, before or right after signing in.
 Add an account with the address {address} and your client password, and click “Log In”.
 If it doesn't find the server: “Advanced Settings”, then {server}, type “START TLS”.
 Chats ring in the conversation with {bot}. Gajim shows no pop-up for the conversation that is in front.`},
-		{"dino", "Dino", "Linux", `Dino encrypts by default, and then refuses to write to the desk. Under Preferences → Encryption, turn off “OMEMO by default” as soon as you have signed in.
+		{"dino", "Dino", "Linux", `Dino encrypts by default, and then refuses to write to the desk. Under Preferences > Encryption, turn off “OMEMO by default” as soon as you have signed in.
 Add an account with the address {address} and your client password.
 Dino has no field for the server, so {domain} needs SRV records or port 5222. Your system must trust the desk's certificate.
 Chats ring in the conversation with {bot}. If its lock is closed, click it and choose “Unencrypted”.`},
@@ -91,12 +91,12 @@ Add an account with the address {address} and your client password.
 If it doesn't find the server: “Advanced”, then {direct server}.
 In the “Advanced” form, turn on “Allow MITM-prone PLAIN authentication”, or Monal won't sign in. The connection still uses TLS.
 On an iPhone or iPad, chats ring in the background only if your sysadmin has turned on XMPP push.`},
-		{"pidgin", "Pidgin", "Windows, Linux", `Pidgin goes away after five idle minutes. Under Tools → Preferences → Status / Idle, turn off “Change to this status when idle”.
-Pidgin saves conversations on your computer, where redaction can't reach them. Under Tools → Preferences → Logging, turn off “Log all instant messages” and “Log all chats”.
-Accounts → Manage Accounts → Add. Protocol: XMPP. Username: {account}. Domain: {domain}. Enter your client password, and tick “Remember password”, because the desk shows it only once.
+		{"pidgin", "Pidgin", "Windows, Linux", `Pidgin goes away after five idle minutes. Under Tools > Preferences > Status / Idle, turn off “Change to this status when idle”.
+Pidgin saves conversations on your computer, where redaction can't reach them. Under Tools > Preferences > Logging, turn off “Log all instant messages” and “Log all chats”.
+Accounts > Manage Accounts > Add. Protocol: XMPP. Username: {account}. Domain: {domain}. Enter your client password, and tick “Remember password”, because the desk shows it only once.
 Tab “Advanced”: “Require encryption”.
 If it doesn't find the server: on that tab, enter the connect server {server}.`},
-		{"psi", "Psi and Psi+", "Windows, Linux, macOS", `Account Setup → Add. Enter {address} and your client password.
+		{"psi", "Psi and Psi+", "Windows, Linux, macOS", `Account Setup > Add. Enter {address} and your client password.
 Tab “Connection”: encrypt connection: always.
 If it doesn't find the server: on that tab, “Manually specify server host/port”, then {server}.`},
 		{"profanity", "Profanity", "terminal", `/connect {address}{at server} tls force
