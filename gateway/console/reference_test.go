@@ -95,9 +95,6 @@ func referenceRow(cmd *command) string {
 	if cmd.name == "settle" {
 		role = "admin; operator who is a safeguarding contact"
 	}
-	if cmd.minRole < desk.RoleOperator && slices.Contains(targets, "ticket") {
-		role += "; operator in tickets"
-	}
 
 	escape := strings.NewReplacer("|", `\|`, "\n", " ").Replace
 	return fmt.Sprintf("| `%s` | %s | %s | %s |\n",
