@@ -23,12 +23,6 @@ const (
 // embeddedPages renders the manual on first use.
 var embeddedPages = sync.OnceValues(func() (map[string]*page, error) { return loadPages(docs.Files) })
 
-// movedPages maps the URLs of removed pages to their replacements, so that bookmarks keep working.
-var movedPages = map[string]string{
-	"/help/reference/clients":       "/help/staff/clients",
-	"/help/reference/ending-access": "/help/admin/permissions",
-}
-
 // view is the data of the "manual" template. Page is nil for search results.
 type view struct {
 	Page    *page
@@ -50,10 +44,6 @@ func Handler(s *session.Service) session.Handler {
 		}
 
 		file := r.PathValue("file")
-		if to, moved := movedPages[urlOf(file)]; moved {
-			return session.Redirect(w, r, to)
-		}
-
 		p, ok := pages[urlOf(file)]
 		if !ok {
 			return serveFile(w, file)

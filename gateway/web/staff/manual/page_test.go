@@ -37,18 +37,3 @@ func TestManualPages(t *testing.T) {
 		}
 	}
 }
-
-func TestMovedPagesRedirect(t *testing.T) {
-	v := stafftest.NewLibrary(t).As("vera")
-	for path, want := range map[string]string{
-		"/help/reference/clients":       "/help/staff/clients",
-		"/help/reference/ending-access": "/help/admin/permissions",
-	} {
-		if got := v.Get(path).Location(); got != want {
-			t.Errorf("GET %s: got a redirect to %q, want %q", path, got, want)
-		}
-		if got := v.Get(want).Status; got != http.StatusOK {
-			t.Errorf("GET %s: got status %d, want 200", want, got)
-		}
-	}
-}
