@@ -218,7 +218,7 @@ vulns: go
 	case "$$out" in *"fetching vulnerabilities"*) out="not looked for known vulnerabilities: $(VULNDB) can't be reached"; [ "$$CI" = true ] || code=0;; esac; \
 	echo "$$out"; exit $$code
 
-# See docs/development/simulation.md. The heap is tiny, so collecting it less often saves much of the time.
+# See cmd/internal/test/desksim/README.md. The heap is tiny, so collecting it less often saves much of the time.
 simulate: go
 	GOGC=1000 $(GO) test -count=1 -v -timeout 0 -run 'TestPromises$$' ./cmd/internal/test/desksim -histories $(HISTORIES) -seed $(SEED)
 

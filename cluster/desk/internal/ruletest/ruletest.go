@@ -3,7 +3,7 @@
 // Package ruletest runs rule tables, which test one rule of the domain against its neighbouring cases.
 //
 // A table calls commands and Reader methods by their Go names, on a desk at the current feature
-// level. docs/development/rule-tables.md describes the format.
+// level. README.md describes the format.
 package ruletest
 
 import (

@@ -25,15 +25,15 @@ type layer struct {
 func layers() []layer {
 	return []layer{
 		{"", "the domain; standard library only", []string{"cluster/desk"}},
-		{"", "shared by everyone", []string{"cluster/lib", "cluster/desk/locale", "cluster/desk/rota", "cluster/desk/desktest", "docs"}},
+		{"", "shared by all columns", []string{"cluster/lib", "cluster/desk/locale", "cluster/desk/rota", "cluster/desk/desktest", "docs"}},
 		{"cluster", "replication and storage", []string{"cluster"}},
 		{"search", "the search index", []string{"search"}},
 		{"bridge", "email, SMS and webhooks", []string{"bridge"}},
 		{"gateway", "files, text and limits", []string{"gateway/format", "gateway/wording", "gateway/limit"}},
-		{"gateway", "who is asking", []string{"gateway/auth"}},
+		{"gateway", "authentication", []string{"gateway/auth"}},
 		{"gateway", "shared operations", []string{"gateway/ops"}},
-		{"gateway", "what staff type and read", []string{"gateway/console"}},
-		{"gateway", "delivers events", []string{"gateway/notify"}},
+		{"gateway", "staff commands", []string{"gateway/console"}},
+		{"gateway", "event delivery", []string{"gateway/notify"}},
 		{"gateway", "protocols and pages", []string{"gateway/web", "gateway/xmpp"}},
 		{"", "assembles a node; tools and end-to-end tests", []string{"cmd/internal"}},
 		{"", "the CLI", []string{"cmd/refdesk"}},
@@ -209,6 +209,6 @@ const (
 )
 
 func TestLayerDiagram(t *testing.T) {
-	file := filepath.Join(root(t), "docs/reference/code-map.md")
+	file := filepath.Join(root(t), "docs/development/code-map.md")
 	assertGenerated(t, file, diagramStart, diagramEnd, drawLayers())
 }

@@ -173,7 +173,7 @@ const (
 	readingListsEnd   = "<!-- end of reading lists -->"
 )
 
-// The reading lists in docs/reference/code-map.md must match the code.
+// The reading lists in docs/development/code-map.md must match the code.
 func TestReadingLists(t *testing.T) {
 	program := indexFunctions(t)
 	var lists []string
@@ -186,7 +186,7 @@ func TestReadingLists(t *testing.T) {
 	}
 
 	if !t.Failed() {
-		assertGenerated(t, filepath.Join(root(t), "docs/reference/code-map.md"), readingListsStart, readingListsEnd, strings.Join(lists, "\n"))
+		assertGenerated(t, filepath.Join(root(t), "docs/development/code-map.md"), readingListsStart, readingListsEnd, strings.Join(lists, "\n"))
 	}
 }
 
