@@ -6,10 +6,10 @@ import "refdesk/cluster/desk"
 
 // ErasedMailbox says whether an erasure's emails have been deleted from a mailbox.
 func ErasedMailbox(m desk.ErasedMailbox) string {
-	pending := "Erased emails have yet to be deleted from the mailbox " + m.Name + ". "
+	pending := "Any erased emails have yet to be deleted from the mailbox " + m.Name + ". "
 	switch m.State {
 	case desk.SweepDone:
-		return "Erased emails have been deleted from the mailbox " + m.Name + ". Any that another ticket keeps remain."
+		return "Any erased emails have been deleted from the mailbox " + m.Name + ". Those that another ticket keeps remain."
 	case desk.SweepDisabled:
 		return pending + "The desk does that once its mail account is enabled and confirmed."
 	case desk.SweepUpgrade:
