@@ -268,7 +268,7 @@ faults: go clients
 	REFDESK_SIM=60s $(GO) test -count=1 -v -timeout 20m ./cluster/sim || failed=1; \
 	echo; cat $$out; rm -f $$out; exit $$failed
 
-# About 12 minutes. docs/reference/performance.md describes the method and the flags.
+# About 12 minutes. docs/reference/performance.md describes the method.
 bench: go
 	@.ci/peers
 	$(GO) run ./cmd/internal/test/bench $(BENCH)
