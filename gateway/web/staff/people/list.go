@@ -35,9 +35,9 @@ type peopleData struct {
 	Nowhere        bool   // some of the listed staff have no department
 	Default        string // name of the default department
 	Library        externalXMPPSection
-	Campus         desk.CampusSignIn
-	Orphaned       []*desk.Staff // see desk.Reader.OrphanedAccounts
-	GroupsWarning  string        // see adminops.Manager.GroupsWarning
+	Campus         *desk.CampusSignIn // nil without single sign-on
+	Orphaned       []*desk.Staff      // see desk.Reader.OrphanedAccounts
+	GroupsWarning  string             // see adminops.Manager.GroupsWarning
 
 	UsernameConflicts     []usernameConflictRow // unresolved username conflicts, up to maxUsernameConflicts
 	MoreUsernameConflicts int
@@ -91,7 +91,7 @@ func (p *Pages) showPeople(
 		}
 
 		if data.ExternalSignIn || rd.CampusOnly() {
-			data.Campus = rd.CampusSignIn(p.Issuers())
+			data.Campus = new(rd.CampusSignIn(p.Issuers()))
 		}
 
 		data.Orphaned = rd.OrphanedAccounts(p.Issuers())

@@ -5,6 +5,7 @@ package people_test
 import (
 	"errors"
 	"net/http"
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -119,4 +120,12 @@ func TestColleaguesAreAddedOnOwnPage(t *testing.T) {
 	kim := []string{"account", "kim", "name", "Kim Lee", "role", "operator", "departments", "reference"}
 	lena.Post("/libraries/far/people", kim...).AssertContains(t, http.StatusForbidden)
 	lena.Post("/libraries/willow/people", kim...).AssertContains(t, http.StatusOK, "Kim Lee")
+}
+
+func TestCampusSignInIsHiddenWithoutSingleSignOn(t *testing.T) {
+	page := stafftest.NewLibrary(t).As("rosa").Get("/people")
+	page.AssertContains(t, http.StatusOK, "Staff")
+	if strings.Contains(page.Text(), "Campus sign-in") {
+		t.Errorf("got %s, want no section on campus sign-in", page.Text())
+	}
 }
