@@ -76,19 +76,29 @@ var differences = map[repeat]string{
 	repeatOtherKind: "as the other kind (chats or tickets), with the same ID and content",
 }
 
+// changedDoubt has a second option because another log may have the same IDs and dates.
+var changedDoubt = sheet.OpenQuestion{ID: "changed", Options: []sheet.Option{
+	{ID: "skip", Label: "Leave out these rows, and keep what the desk has"},
+	{ID: "add", Label: "Add the rows with other content or another department as separate conversations"},
+}}
+
+// addsChanged reports whether the user chose to import the rows that would be repeatChanged.
+func addsChanged(i *desk.Import) bool { return columnOverrides(i).Answer(changedDoubt) == "add" }
+
 // repeats describes the conversations of a file that the desk already has. The Worker skips them.
 type repeats struct {
 	of            []repeat // by conversation
+	asked         []repeat // like of, but before the user's answer
 	count         map[repeat]int
 	open, pending int // the unfinished ones, and of those the ones that wait for the patron
 }
 
 // findRepeats checks every conversation of a file.
-func findRepeats(r desk.Reader, f *conversationfile.File, erased erasedRows) repeats {
-	all := repeats{of: make([]repeat, f.Len()), count: map[repeat]int{}}
+func findRepeats(r desk.Reader, f *conversationfile.File, erased erasedRows, addChanged bool) repeats {
+	all := repeats{of: make([]repeat, f.Len()), asked: make([]repeat, f.Len()), count: map[repeat]int{}}
 	for n := range f.Len() {
 		id := f.IdentityAt(n)
-		byID := matchID(r, f, n, id).repeat
+		byID := matchID(r, f, n, id, false).repeat
 		if byID == notRepeated && len(id.Refs) > 0 && !id.Letters && len(erased) == 0 {
 			continue // a new ID has new content, which saves parsing it
 		}
@@ -102,10 +112,16 @@ func findRepeats(r desk.Reader, f *conversationfile.File, erased erasedRows) rep
 			all.of[n] = repeatSame
 		case legacy != nil && r.FirstImportedWith(legacy, legacy.Refs[0]) != 0:
 			all.of[n] = repeatPartial
-		case byID == notRepeated:
-			continue
 		default:
 			all.of[n] = byID
+		}
+
+		all.asked[n] = all.of[n]
+		if all.of[n] == repeatChanged && addChanged {
+			all.of[n] = matchID(r, f, n, id, true).repeat
+		}
+		if all.of[n] == notRepeated {
+			continue
 		}
 
 		all.count[all.of[n]]++
@@ -119,7 +135,7 @@ func findRepeats(r desk.Reader, f *conversationfile.File, erased erasedRows) rep
 	return all
 }
 
-// changed returns the number of conversations that the user is asked about.
+// changed returns the number of conversations that are left out although they differ.
 func (x repeats) changed() (n int) {
 	for why := range differences {
 		n += x.count[why]
@@ -134,28 +150,35 @@ func (x repeats) mayPreview(n int) bool { return x.of[n] != repeatErased && x.of
 
 // askAboutChanged adds a doubt if the file has changed conversations, since their changes are not imported.
 func (x repeats) askAboutChanged(report *sheet.Report, overrides sheet.Overrides, f *conversationfile.File) {
-	first := slices.IndexFunc(x.of, func(why repeat) bool { return differences[why] != "" })
+	first := slices.IndexFunc(x.asked, func(why repeat) bool { return differences[why] != "" })
 	if first < 0 {
 		return
 	}
 
+	count := map[repeat]int{}
+	for _, why := range x.asked {
+		count[why]++
+	}
+
 	var found []string
+	total := 0
 	for _, why := range slices.Sorted(maps.Keys(differences)) {
-		if x.count[why] > 0 {
+		if count[why] > 0 {
+			total += count[why]
 			found = append(found, differences[why])
 		}
 	}
 
 	difference := "imported before " + strings.Join(found, ", or ")
 	line := f.RowLines(first)[0]
-	cause := fmt.Sprintf("the %s on line %d was %s", strings.TrimSuffix(string(f.Kind), "s"), line, difference)
-	if n := x.changed(); n > 1 {
-		cause = fmt.Sprintf("%d %s, such as the one on line %d, were %s", n, f.Kind, line, difference)
+	doubt := changedDoubt
+	doubt.Cause = fmt.Sprintf("the %s on line %d was %s", strings.TrimSuffix(string(f.Kind), "s"), line, difference)
+	if total > 1 {
+		doubt.Cause = fmt.Sprintf("%d %s, such as the one on line %d, were %s", total, f.Kind, line, difference)
 	}
 
-	report.Ask(overrides, sheet.OpenQuestion{
-		ID:      "changed",
-		Cause:   cause,
-		Options: []sheet.Option{{ID: "skip", Label: "Leave out these rows, and keep what the desk has"}},
-	})
+	if count[repeatChanged] == 0 { // there is nothing to add
+		doubt.Options = doubt.Options[:1]
+	}
+	report.Ask(overrides, doubt)
 }

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -74,6 +75,57 @@ func TestChangedConversationIsLeftOut(t *testing.T) {
 				}
 			})
 		}
+	}
+}
+
+func TestOtherConversationsWithTheSameIDsAndDates(t *testing.T) {
+	const (
+		heading = "ID,Date,Email,Question\n"
+		first   = heading + "1,2026-09-01,tom@a.test,Fees?\n2,2026-09-01,eva@a.test,Keys?\n"
+		second  = heading + "1,2026-09-01,ida@a.test,An atlas?\n2,2026-09-01,max@a.test,Rooms?\n3,2026-09-02,uma@a.test,Hours?\n"
+	)
+
+	for _, kind := range []desk.ImportKind{desk.ImportedChats, desk.ImportedTickets} {
+		for _, level := range []uint64{16, desk.Level} {
+			t.Run(fmt.Sprint(kind, level), func(t *testing.T) {
+				d := newReimportDesk(t, level)
+				d.importFile(kind, first)
+				d.assertAsks(kind, second, "changed")
+
+				d.answer("changed", "add")
+				p := d.importFile(kind, second)
+				if got := d.lastImport().Done; got != 3 || p.Conversations.New != 3 || p.Conversations.Changed != 0 {
+					t.Errorf("got %d added and %q, want 3", got, p.Summary())
+				}
+				if !slices.ContainsFunc(p.Doubts, func(q sheet.OpenQuestion) bool { return q.Choice == "add" }) {
+					t.Errorf("got doubts %v, want the answer kept for the page", p.Doubts)
+				}
+
+				want := d.contents()
+				for _, file := range []string{first, second} {
+					if p := d.importFile(kind, file); p.Conversations.New != 0 || !reflect.DeepEqual(d.contents(), want) {
+						t.Errorf("imported again: got %q, want no change", p.Summary())
+					}
+				}
+
+				d.eraseIda()
+				d.assertSkipsErased(kind, strings.Replace(second, "An atlas", "The old atlas", 1), 0)
+			})
+		}
+	}
+}
+
+func TestAddingChangedRowsLeavesOutOtherRepeats(t *testing.T) {
+	d := newReimportDesk(t, desk.Level)
+	d.importFile(desk.ImportedChats, zoneHeading+"7,2026-09-01 10:00,ida@a.test,Maps?\n8,2026-09-01 11:00,tom@a.test,Fees?\n")
+
+	const otherZone = zoneHeading + "7,2026-09-01 16:00,ida@a.test,Maps?\n"
+	d.answer("changed", "add")
+	d.assertAsks(desk.ImportedChats, otherZone, "changed")
+
+	p := d.importFile(desk.ImportedChats, otherZone+"8,2026-09-01 11:00,eva@a.test,Keys?\n")
+	if got := d.lastImport().Done; got != 1 || p.Conversations.New != 1 || p.Conversations.Changed != 1 {
+		t.Errorf("got %d added and %q, want 1 added and 1 left out", got, p.Summary())
 	}
 }
 

@@ -31,17 +31,21 @@ func (m idMatch) or(other idMatch) idMatch {
 }
 
 // matchID finds the chats and tickets that have the ID of conversation n, and are the same conversation.
-func matchID(r desk.Reader, f *conversationfile.File, n int, id conversationfile.Identity) (m idMatch) {
+// With addChanged, the user has said that an equal ID and start time don't make it the same.
+func matchID(r desk.Reader, f *conversationfile.File, n int, id conversationfile.Identity, addChanged bool) (m idMatch) {
 	if id.Number != 0 && r.HasConversation(id.Number, &id.Header, id.IsExport) {
 		m = idMatch{repeatExported, id.Number}
 	}
-	if first := r.FirstImportedAs(f.Kind, &id.Header, id.Refs); first != 0 {
+	if first := r.FirstImportedAs(f.Kind, &id.Header, id.Refs); first != 0 && !addChanged {
 		m = m.or(idMatch{repeatChanged, first})
 	}
 
 	for _, start := range r.ImportedStartTimes(&id.Header, id.Refs, maxZoneShift) {
-		if start != id.Header.Opened {
-			m = m.or(matchStart(r, f, n, id, start))
+		if start == id.Header.Opened {
+			continue
+		}
+		if near := matchStart(r, f, n, id, start); near.repeat != repeatChanged || !addChanged {
+			m = m.or(near)
 		}
 	}
 

@@ -67,7 +67,7 @@ func planConversations(ctx context.Context, d *Importer, f *File) (*Plan, error)
 		}
 
 		erasedByMinute = erased.hasRounded()
-		repeated = findRepeats(r, t, erased)
+		repeated = findRepeats(r, t, erased, addsChanged(&f.Import))
 		for n := count - 1; n >= max(0, count-previewRows); n-- {
 			if repeated.mayPreview(n) {
 				p.Rows = append(p.Rows, p.Conversations.previewRow(t, n, r.StaffNames()))

@@ -191,8 +191,9 @@ func (w *Worker) isWanted(ctx context.Context, i *desk.Import, n int, c *desk.Co
 // It leaves erased imports to isWanted, which counts them as skipped.
 func (w *Worker) isKnownByID(ctx context.Context, i *desk.Import, f *conversationfile.File, n int, c *desk.Conversation) (bool, error) {
 	id := f.IdentityAt(n)
+	addChanged := addsChanged(i)
 	return desk.Get(ctx, w.desk.Store, w.desk.Actor, func(r desk.Reader) bool {
-		number := matchID(r, f, n, id).number
+		number := matchID(r, f, n, id, addChanged).number
 		return number != 0 && number < i.First && r.ErasedImport(i.Kind, c) == 0
 	})
 }
