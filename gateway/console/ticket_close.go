@@ -12,10 +12,10 @@ import (
 	"refdesk/gateway/ops/ticketops"
 )
 
-// closeTicket tags and closes a ticket. In a forward that was never sent, it discards the draft.
+// closeTicket tags and closes a ticket.
 func closeTicket(cc *commandContext, inv invocation, target *taggable) Response {
 	if ticket, d := cc.draft(inv.ticket); ticket != nil && ticket.Parent != 0 {
-		return cc.closeForward(inv, ticket, d)
+		return cc.refuseClosingForward(ticket, d)
 	}
 
 	found, response := cc.parseTagArgs(inv, target)

@@ -240,13 +240,9 @@ func (cc *commandContext) refuseForwardContact(forward *desk.Ticket, address str
 	return a.withSteps(cc.formStep("Start a new one", "forward", forward.Parent, address+" TEXT"))
 }
 
-// closeForward discards the sender's draft in a forward that was never sent, and otherwise explains how to
-// abandon it. The desk's own refusal would send the user to close the patron's ticket.
-func (cc *commandContext) closeForward(inv invocation, forward *desk.Ticket, d *desk.Draft) Response {
-	if get(cc, func(r desk.Reader) bool { return r.UnsentForwardEntry(forward, forward.Entries+1) != nil }) {
-		return cc.discardDraft(inv)
-	}
-
+// refuseClosingForward explains how to abandon a forward. The desk's own refusal would send the user to
+// close the patron's ticket.
+func (cc *commandContext) refuseClosingForward(forward *desk.Ticket, d *desk.Draft) Response {
 	a := cc.refusef("Not closed", "this is a forward, which ends with the patron's ticket %d. You can leave it as it is.", forward.Parent)
 	a.Refused = &desk.Error{Code: desk.Conflict, Field: desk.FieldForward}
 

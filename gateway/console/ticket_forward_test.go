@@ -6,21 +6,22 @@ import "testing"
 
 func TestCloseInForward(t *testing.T) {
 	const (
-		discarded = "Your draft in forward 3 was discarded"
-		refused   = "Not closed: this is a forward"
+		refused = "Not closed: this is a forward"
+		discard = "Discard it: !undo draft"
 	)
 	assertLastAnswers(t, "sally@t2: Dear Kim.; sally@t2: !forward it@uni.exmaple Can you check?; ", map[string]string{
-		"sally@t3: !close": `It was: "Can you check?"`,
-		"sally: !close 3":  discarded,
-		"sally@t3: !send; sally@t3: !undo; sally@t3: !close": discarded,
+		"sally@t3: !close": discard,
+		"sally: !close 3":  "Discard it: !undo 3 draft",
+		"sally@t3: !send; sally@t3: !undo; sally@t3: !close": discard,
 
-		"sally: !off":                        "drafts in ticket 2 and forward 3.",
-		"sally@t3: !close; sally: !off":      "draft in ticket 2.",
-		"sally@t3: !close; sally@t2: !reply": "Dear Kim.",
-		"sally@t3: !close; sally: !tickets":  "!2 kim@example.org",
-		"sally@t3: !close; sally@t3: !close": "Not discarded",
-		"ben@t3: !close":                     "Not discarded",
-		"ben@t3: !close; sally@t3: !reply":   "Can you check?",
+		"sally: !off":                                          "drafts in ticket 2 and forward 3.",
+		"sally@t3: !close; sally@t3: !reply":                   "Can you check?",
+		"sally@t3: !close; sally@t3: !undo draft; sally: !off": "draft in ticket 2.",
+		"sally@t3: !close; sally@t2: !reply":                   "Dear Kim.",
+		"sally@t3: !close; sally: !tickets":                    "!2 kim@example.org",
+		"sally@t3: !close; sally@t3: !close":                   refused,
+		"ben@t3: !close":                                       refused,
+		"ben@t3: !close; sally@t3: !reply":                     "Can you check?",
 
 		"sally@t3: !send; sally@t3: !close":                                          refused,
 		"ben@t3: Any news?; ben@t3: !send; sally@t3: !close":                         refused,

@@ -65,7 +65,7 @@ func TestBotCommandsActOnWhatWasMeant(t *testing.T) {
 	send("t1", "b", composing, "")
 	send("t1", "c", body("!forward it@example.ogr Can you check?"), "ticket 1. The patron does not see it.\nSubject: Fwd: Maps\nCan you check?\n")
 	send("desk", "d", body("!tickets"), "Maps (draft in forward 2)")
-	send("t2", "e", body("!close"), `It was: "Can you check?"`)
+	send("t2", "e", body("!undo draft"), `It was: "Can you check?"`)
 	d.as("admin", &desk.AddNote{Ticket: 1, Text: "This comes before her reply."})
 
 	send("t1", "g", composing, "")
