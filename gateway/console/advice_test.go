@@ -36,7 +36,7 @@ func TestLoneUnknownCommandIsNotOmittedText(t *testing.T) {
 	assertLastAnswers(t, "sally@t2: Upstairs.; ", map[string]string{
 		"sally@t2: !resolve" + send:                  sent,
 		"sally@t2: !Resolve.; sally@t2: !who" + send: sent,
-		"sally@t2: !resolve; sally@t2: !1" + send:    sent,
+		"sally@t2: !resolve; sally@t2: !1" + send:    `Sending "Upstairs." (2 lines) to kim@example.org`,
 		"sally@t2: !resolve; sally@t2: !1":           "Draft, 2 lines.",
 
 		"sally@t2: !resolve this one" + send:        asked,

@@ -28,7 +28,7 @@ func TestUnknownCommandBeforeMoreText(t *testing.T) {
 		old   = "sally@t2: Old.; "
 		more  = "; sally@t2: New.; sally@t2: !send"
 		asked = "Not sent: 1 message that you typed was not added to your draft."
-		sent  = `" to kim@example.org in 1 min`
+		sent  = ` to kim@example.org in 1 min`
 	)
 	assertLastAnswers(t, "", map[string]string{
 		old + "sally@t2: !clear":                              "Discard your draft: !undo draft",

@@ -15,7 +15,7 @@ func TestSecondSendAfterAddressChange(t *testing.T) {
 	const (
 		setup = "sally@t2: Upstairs.; sally@t2: !email new@example.org; sally@t2 (key k): !send; "
 		other = "sally: ticket #reference tia@example.org Fines; "
-		sent  = `" to new@example.org in 1 min`
+		sent  = ` to new@example.org in 1 min`
 		asked = "Choose who gets it"
 	)
 	assertLastAnswers(t, setup, map[string]string{

@@ -13,6 +13,7 @@ func TestSendAfterAMistake(t *testing.T) {
 		"sally@1: note rude; sally@t2: Hello; sally@1: !send":    "!send held 1",
 
 		"sally@t2 (id a): Note it; sally@t2 (corrects a): Hello; sally@t2: !send":                `Sending "Hello"`,
+		"sally@t2: Dear Kim,; sally@t2: Upstairs.; sally@t2: !send":                              `Sending "Dear Kim," (2 lines) to kim@`,
 		"sally@t2: Hello; sally@t2 (id a): note rude; sally@t2 (retracts a): -; sally@t2: !send": `Sending "Hello"`,
 	} {
 		newScriptRunner(t).assertTalk(openChatAndTicket+script, want)

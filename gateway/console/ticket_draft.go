@@ -227,6 +227,9 @@ func sendDraft(cc *commandContext, inv invocation) Response {
 	what := "your " + wording.MessageNoun(ticket)
 	if d != nil {
 		what = firstLine(d.Text(), 60)
+		if n := len(splitLines(d.Text())); n > 1 {
+			what += " (" + wording.Count(n, "line") + ")"
+		}
 	}
 	what += " to " + cc.recipientsText(ticket, to)
 	if ticket.BySMS() {

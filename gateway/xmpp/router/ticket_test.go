@@ -111,7 +111,7 @@ func TestTicketIsInAssigneesRoster(t *testing.T) {
 		t.Fatalf("%d mails without !send", n)
 	}
 	ana.write(t1, "!send")
-	ana.receive(t1, `Sending "Dear Ida," to ida@example.org`)
+	ana.receive(t1, `Sending "Dear Ida," (2 lines) to ida@example.org`)
 	if n := h.answers(); n != 1 {
 		t.Errorf("%d mails after !send", n)
 	}
