@@ -183,7 +183,6 @@ func (s *state) sendMessages(chat *Chat, t *Ticket, messages []*ChatMessage, e T
 	e.Ref = chat.Number
 	e.Holding = last.Holding
 	e.interim = e.interim || last.Holding
-	e.LateAnswer = s.hasLateAnswer(chat, messages)
 	if chat.NoStore { // the messages will be deleted
 		e.Text = bodyOf(messages)
 	}

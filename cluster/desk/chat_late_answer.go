@@ -2,22 +2,11 @@
 
 package desk
 
-import (
-	"slices"
-	"time"
-)
+import "time"
 
-// A late answer is one that staff write after a chat's patron has left, and that is emailed: a message
-// of the chat, or a reply in its ticket. The patron can reply to the email, so the chat need not join
-// the missed list if its owner never wraps it up.
-
-// hasLateAnswer reports whether one of a chat's unread messages is an answer written after the patron left.
-func (s *state) hasLateAnswer(chat *Chat, unread []*ChatMessage) bool {
-	return s.has(featureLateAnswers) && slices.ContainsFunc(unread, func(m *ChatMessage) bool {
-		afterLeaving := m.At > chat.Detached || (chat.Left() && m.Seq > chat.LeftSeq)
-		return m.answers() && afterLeaving && m.Seq > chat.Received
-	})
-}
+// A late answer is a reply that staff write in a chat's ticket after the patron has left. They choose the
+// ticket's status with it, so the chat need not join the missed list if its owner never wraps it up. A
+// chat message never counts, even if it is emailed: it may only say "Are you still there?".
 
 // markLateAnswer sets LateAnswer on a reply that staff have written in a chat's ticket. The caller stores
 // the entry.
@@ -39,7 +28,7 @@ func (e *TicketEntry) isOwnReply() bool {
 }
 
 // lateAnswer returns the late answer to the patron's last message. It returns nil if there is none, or
-// if a holding reply has followed it.
+// if a holding reply or a chat message has followed it.
 func (s *state) lateAnswer(chat *Chat) *TicketEntry {
 	own := ticketOf(s.tx, chat.Number)
 	if !s.has(featureLateAnswers) || own == nil {
@@ -47,44 +36,33 @@ func (s *state) lateAnswer(chat *Chat) *TicketEntry {
 	}
 
 	var last *TicketEntry
-	consider := func(e *TicketEntry) {
-		lost := e.Mail == OutUndone || e.Mail == OutFailed || e.Mail == OutUnconfirmed
-		if (e.LateAnswer || e.Holding) && !lost && e.Seq > chat.PatronSeq && (last == nil || e.Seq > last.Seq) {
-			last = e
-		}
-	}
-
 	for _, e := range newestEntries(s.tx, own) {
-		if e.Ref == 0 {
-			consider(e)
+		lost := e.Mail == OutUndone || e.Mail == OutFailed || e.Mail == OutUnconfirmed
+		if (e.LateAnswer || e.Holding) && !lost {
+			last = e
+			break
 		}
 	}
-
-	withdrawn := func(n uint64) bool { return !loadOr(s.tx, &ChatMessage{Chat: chat.Number, Number: n}).isForPatron() }
-	for _, m := range entryMessagesOf(s.tx, chat.Number) {
-		if e := get[TicketEntry](s, entryKey(m.Ticket, m.Entry)); e != nil && !slices.ContainsFunc(m.Messages, withdrawn) {
-			consider(e)
-		}
-	}
-
-	if last == nil || last.Holding {
+	if last == nil || last.Holding || last.Seq <= chat.PatronSeq {
 		return nil
+	}
+
+	for m := range messagesBack(s.tx, chat.Number) {
+		if m.Seq < last.Seq {
+			break
+		}
+		if m.isForPatron() {
+			return nil
+		}
 	}
 	return last
 }
 
 // lateAnswerDelay returns how long a chat's late answer can still be taken back, or 0.
 func (s *state) lateAnswerDelay(chat *Chat) time.Duration {
-	var until Time
-	if e := s.lateAnswer(chat); e != nil {
-		until = e.HoldUntil
-	}
-	if timer := get[Timer](s, timerKey(TimerAnswer, chat.Number)); timer != nil && s.hasLateAnswer(chat, s.unreadMessages(chat)) {
-		until = max(until, timer.At.Add(time.Second), s.now.Add(time.Second)) // after that timer has fired
-	}
-
-	if until <= s.now {
+	e := s.lateAnswer(chat)
+	if e == nil || e.HoldUntil <= s.now {
 		return 0
 	}
-	return until.Sub(s.now)
+	return e.HoldUntil.Sub(s.now)
 }

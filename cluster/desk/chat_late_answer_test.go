@@ -15,9 +15,10 @@ func TestLateAnswerNeedsLevel17(t *testing.T) {
 		must(t, s.Connect("ana"))
 		n := s.openPatronChat(mia, miaAddress)
 		s.do(ana, &desk.ClaimChat{Chat: n})
+		s.do(ana, &desk.PostChatMessage{Chat: n, Text: "Hello"})
 		s.do(mia, &desk.LeaveChat{Chat: n})
 		s.advance(time.Second)
-		s.do(ana, &desk.PostChatMessage{Chat: n, Text: "Online."})
+		s.do(ana, &desk.OpenTicket{Chat: n, Answer: "Online."})
 		s.advance(2 * day)
 
 		if got := s.chatNumber(n).List(); got != want {

@@ -13,13 +13,11 @@ import (
 )
 
 // decisionSim follows one chat. Its model never looks at a message: the question is open from each
-// message of the patron until a person's explicit decision, or until an answer written in their
-// absence is emailed.
+// message of the patron until a person's explicit decision.
 type decisionSim struct {
 	*waitSim
 	chat uint64
 	open bool
-	late []uint64 // the answers written in the patron's absence since their last message
 }
 
 // text returns an ordinary phrase or random characters.
@@ -50,7 +48,6 @@ func (e *decisionSim) step() {
 	case 0:
 		if e.ok(mia, &desk.PostChatMessage{Chat: n, Text: e.text()}) {
 			e.open = true
-			e.late = nil
 		}
 	case 1, 2:
 		e.ok(mia, e.pick(&desk.LeaveChat{Chat: n}, &desk.DetachPatron{Chat: n, Node: "n0"},
@@ -58,10 +55,7 @@ func (e *decisionSim) step() {
 	case 3, 4:
 		e.ok(colleague, &desk.ClaimChat{Chat: n})
 	case 5, 6, 7: // the holding hint is as arbitrary as the text
-		line := &desk.PostChatMessage{Chat: n, Text: e.text(), Holding: e.r.IntN(4) == 0}
-		if e.ok(owner, line) && !line.Holding && len(chat.Attached) == 0 {
-			e.late = append(e.late, e.chatNumber(n).MessageCount)
-		}
+		e.ok(owner, &desk.PostChatMessage{Chat: n, Text: e.text(), Holding: e.r.IntN(4) == 0})
 	case 8:
 		e.ok(owner, e.pick(&desk.ReleaseChat{Chat: n}, &desk.TransferChat{Chat: n, To: colleague.ID},
 			&desk.TransferChat{Chat: n, Department: "digital"}, &desk.EndShift{Chats: []desk.ChatHandover{{Chat: n}}},
@@ -88,23 +82,6 @@ func (e *decisionSim) step() {
 	}
 }
 
-// answeredByEmail reports whether one of the late answers has been emailed.
-func (e *decisionSim) answeredByEmail() (mailed bool) {
-	e.view(node, func(r desk.Reader) {
-		for _, n := range e.late {
-			message, err := r.ChatMessage(e.chat, n)
-			if err != nil { // it was purged
-				mailed = mailed || len(must1(r.EmailedRecipients(e.chat))[n]) > 0
-				continue
-			}
-
-			carries := func(m *desk.TicketEntry) bool { return m.Seq > message.Seq && strings.Contains(m.Text, message.Text) }
-			mailed = mailed || slices.ContainsFunc(r.MailsToCompose(0), carries)
-		}
-	})
-	return mailed
-}
-
 // listed reports whether the question is on one of the lists that staff work from.
 func (e *decisionSim) listed() bool {
 	chat := e.chatNumber(e.chat)
@@ -125,7 +102,7 @@ func firstLostQuestion(t *testing.T, seeds uint64) string {
 
 		for range 50 {
 			e.step()
-			if e.open && !e.listed() && !e.answeredByEmail() {
+			if e.open && !e.listed() {
 				return strings.Join(e.log, "\n")
 			}
 		}

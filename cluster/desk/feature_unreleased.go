@@ -99,7 +99,7 @@ const (
 	// unless the department has a tag list.
 	featureCaselessTags feature = level17
 
-	// featureLateAnswers keeps an undecided chat off the missed list if it was answered by email after its
+	// featureLateAnswers keeps an undecided chat off the missed list if staff replied in its ticket after its
 	// patron left.
 	featureLateAnswers feature = level17
 

@@ -196,7 +196,7 @@ var lifecycleCommands = []command{
 		topic:    topicChats,
 		label:    "Chats to wrap up",
 		help:     "lists your chats that ended before you closed them",
-		longHelp: "If the question was answered, use !close or !tag; otherwise use !followup. Undecided chats move to Missed chats when you end your shift or type !off, or after 24 hours, unless your answer was emailed after the patron left.",
+		longHelp: "If the question was answered, use !close or !tag; otherwise use !followup. Undecided chats move to Missed chats when you end your shift or type !off, or after 24 hours, unless you replied in the chat's ticket after the patron left.",
 		readOnly: true,
 		minRole:  desk.RoleTrainee,
 		run:      listWrapUps,

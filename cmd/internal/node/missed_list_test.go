@@ -28,14 +28,14 @@ func greetAndLosePatron(d *agingDesk, question, email string) uint64 {
 	return n
 }
 
-func TestChatAnsweredByEmailIsNotMissed(t *testing.T) {
+func TestChatAnsweredInItsTicketIsNotMissed(t *testing.T) {
 	testenv.SkipIfShort(t)
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 	d.connect("ana")
 
 	answered := greetAndLosePatron(d, "Tithes?", studentAddress)
-	d.as("ana", &desk.PostChatMessage{Chat: answered, Text: "In the Quenby room."})
+	d.as("ana", &desk.OpenTicket{Chat: answered, Answer: "In the Quenby room."})
 	unsent := greetAndLosePatron(d, "Globes?", "leo@patron.test")
 	d.as("ana", &desk.PostChatMessage{Chat: unsent, Text: "We have none."})
 	d.as("ana", &desk.UndoChat{Chat: unsent})
