@@ -141,6 +141,10 @@ type Chat struct {
 	// LeftSeq is the desk's seq when the patron last ended the chat, or 0. Earlier messages count as seen.
 	LeftSeq uint64 `since:"17"`
 
+	// Danger is set once a message of the patron suggests that they are in danger. It only stops the email
+	// of unseen messages; see readUpTo.
+	Danger bool `since:"17"`
+
 	// TranscriptLink is the TranscriptLinkID of the emailed link that opens the chat; "" = none.
 	TranscriptLink string `since:"17"`
 }
@@ -407,12 +411,15 @@ type OpenChat struct {
 	ExtraLines uint64 `since:"8"` // see PreChatSpan.Extra
 
 	MoreAnswers [MaxFormQuestions - MaxPreChatQuestions]FieldValue `since:"7"` // continues Answers
+
+	Danger bool `since:"17"` // see Chat.Danger; the front end decides
 }
 
-// asSent returns a copy without Node, so that a retry through another node compares equal.
+// asSent returns a copy without Node and Danger, so that a retry through another node compares equal.
 func (x *OpenChat) asSent() Command {
 	sent := *x
 	sent.Node = ""
+	sent.Danger = false
 	return &sent
 }
 
@@ -443,6 +450,7 @@ func (x *OpenChat) apply(s *state) (Result, error) {
 	question.Answers = s.locateAnswers(x.Department, x.Question, x.FieldLines, x.ExtraLines)
 	if chat := s.resumableChat(token); chat != nil {
 		s.attach(chat, x.Node)
+		chat.Danger = chat.Danger || x.Danger
 		return s.addPatronMessage(chat, question)
 	}
 
@@ -472,6 +480,7 @@ func (x *OpenChat) apply(s *state) (Result, error) {
 		PageTitle:  x.PageTitle,
 		Fields:     s.preChatAnswers(d.ID, append(x.Answers[:], x.MoreAnswers[:]...)),
 		Invited:    x.Invited,
+		Danger:     x.Danger,
 
 		EmailFromPatron: x.Email != "",
 		OptedOut:        x.NoStore,

@@ -114,13 +114,15 @@ type PostChatMessage struct {
 	// repeat (XEP-0198).
 	Resend string
 
-	Holding bool `since:"6"` // see ChatMessage.Holding; the front end decides
+	Holding bool `since:"6"`  // see ChatMessage.Holding; the front end decides
+	Danger  bool `since:"17"` // see Chat.Danger; the front end decides
 }
 
-// asSent returns a copy without Holding, which can differ between retries.
+// asSent returns a copy without Holding and Danger, which can differ between retries.
 func (x *PostChatMessage) asSent() Command {
 	sent := *x
 	sent.Holding = false
+	sent.Danger = false
 	return &sent
 }
 
@@ -134,6 +136,8 @@ func (x *PostChatMessage) apply(s *state) (Result, error) {
 		if err != nil {
 			return Result{}, err
 		}
+
+		chat.Danger = chat.Danger || x.Danger
 		return s.addPatronText(chat, x.ID, x.Text)
 	}
 

@@ -59,10 +59,10 @@ func (m *ChatMessage) isForPatron() bool {
 }
 
 // readUpTo returns the seq up to which a chat's messages need no email. Delivery is enough in an
-// urgent or NoStore chat, whose patron may not want it in their mailbox, and for messages that a reply
-// in the ticket has superseded.
+// urgent, Danger or NoStore chat, whose patron may not want it in their mailbox, and for messages that a
+// reply in the ticket has superseded.
 func (s *state) readUpTo(chat *Chat) uint64 {
-	if !s.tracksDisplay(chat) || chat.NoStore || s.urgent(chat.Number) != nil {
+	if !s.tracksDisplay(chat) || chat.NoStore || chat.Danger || s.urgent(chat.Number) != nil {
 		return chat.Received
 	}
 

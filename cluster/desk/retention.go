@@ -282,6 +282,7 @@ func (s *state) anonymise(chat *Chat, how string) Result {
 	chat.Verified = false
 	chat.Code = AddressCode{}
 	chat.TranscriptLink = ""
+	chat.Danger = false
 	chat.Offer = TransferOffer{}
 	chat.Masked = true
 	if how == ValuePurged {

@@ -108,6 +108,7 @@ func (s *Service) openChat(w http.ResponseWriter, r *http.Request) error {
 	if !s.titles.Load() {
 		command.PageTitle = ""
 	}
+	command.Danger = danger.InText(command.Question)
 
 	if err := s.limitNetwork(r, s.chatRate, "", "Too many chats are being opened from this network."); err != nil {
 		p := web.AsProblem(err)

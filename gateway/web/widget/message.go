@@ -8,6 +8,7 @@ import (
 	"net/http"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/ops/danger"
 	"refdesk/gateway/web"
 )
 
@@ -36,10 +37,11 @@ func (s *Service) post(ctx context.Context, p patron, m messageRequest) (seq uin
 	}
 
 	result, err := s.commit(ctx, p.actor(), p.key(m.ID), &desk.PostChatMessage{
-		Chat: p.chat,
-		ID:   m.ID,
-		Kind: desk.TextMessage,
-		Text: text,
+		Chat:   p.chat,
+		ID:     m.ID,
+		Kind:   desk.TextMessage,
+		Text:   text,
+		Danger: danger.InText(text),
 	})
 	if err != nil {
 		return 0, false, err
