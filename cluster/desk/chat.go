@@ -141,6 +141,10 @@ type Chat struct {
 	// LeftSeq is the desk's seq when the patron last ended the chat, or 0. Earlier messages count as seen.
 	LeftSeq uint64 `since:"17"`
 
+	// StaffEmailSeq is the desk's seq when staff last changed the patron's address, in the chat or its
+	// ticket, or 0; see readUpTo.
+	StaffEmailSeq uint64 `since:"17"`
+
 	// Danger is set once a message of the patron suggests that they are in danger. It only stops the email
 	// of unseen messages; see readUpTo.
 	Danger bool `since:"17"`

@@ -59,15 +59,42 @@ func (m *ChatMessage) isForPatron() bool {
 }
 
 // readUpTo returns the seq up to which a chat's messages need no email. Delivery is enough in an
-// urgent, Danger or NoStore chat, whose patron may not want it in their mailbox, and for messages that a
-// reply in the ticket has superseded.
+// urgent, Danger or NoStore chat, whose patron may not want it in their mailbox, for messages that a
+// reply in the ticket has superseded, and for those written before staff entered the address.
 func (s *state) readUpTo(chat *Chat) uint64 {
 	if !s.tracksDisplay(chat) || chat.NoStore || chat.Danger || s.urgent(chat.Number) != nil {
 		return chat.Received
 	}
 
-	seen := max(chat.Shown, chat.LeftSeq)
+	seen := max(chat.Shown, chat.LeftSeq, chat.StaffEmailSeq)
 	return min(chat.Received, max(seen, s.lastTicketReply(chat, seen)))
+}
+
+// withholdUnseen is called when a patron's address changes. If staff changed it, it may be another
+// person's, so the unseen messages so far are not emailed. The caller stores the chat.
+func (s *state) withholdUnseen(chat *Chat) {
+	if s.has(featureUnseenLines) && s.staffActor() != "" {
+		chat.StaffEmailSeq = s.meta.Seq
+	}
+}
+
+// WithholdsUnseen reports whether the absent patron of a chat has unseen messages that are not emailed
+// because they are older than the address.
+func (r Reader) WithholdsUnseen(chat *Chat) bool {
+	if chat.Shown == 0 || len(chat.Attached) > 0 {
+		return false
+	}
+
+	seen := max(chat.Shown, chat.LeftSeq, chat.PatronSeq)
+	for m := range messagesBack(r.src, chat.Number) {
+		if m.Seq <= seen {
+			break
+		}
+		if m.isForPatron() && m.Seq <= min(chat.Received, chat.StaffEmailSeq) {
+			return true
+		}
+	}
+	return false
 }
 
 // lastTicketReply returns the seq of the last reply that staff wrote to a chat's patron in its ticket. It

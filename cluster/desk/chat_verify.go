@@ -43,6 +43,7 @@ func (s *state) setChatEmail(c *Chat, address string) {
 		c.Verified = false
 		c.EmailFromPatron = false
 		c.Code.Hash = ""
+		s.withholdUnseen(c)
 	}
 	c.Email = address
 }

@@ -349,6 +349,13 @@ func (x *SetTicketRequester) apply(s *state) (Result, error) {
 
 	old := t.Email
 	result := s.setRequester(t, cmp.Or(x.Name, t.Name), cmp.Or(x.Email, t.Email))
+	if s.has(featureUnseenLines) && !sameAddress(old, t.Email) {
+		if chat := get[Chat](s, chatKey(t.Chat)); chat != nil {
+			s.withholdUnseen(chat)
+			put(s, chat)
+		}
+	}
+
 	ccCancelled := s.cancelRemovedCc(t, formerCc)
 	result = result.and(s.cancelMailTo(t, old))
 	if ccCancelled {
