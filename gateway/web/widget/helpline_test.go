@@ -137,3 +137,16 @@ func TestBrowserHelplineAboveFAQs(t *testing.T) {
 	b.until(`$("#status").textContent === "A member of library staff will be with you."`)
 	b.until(`$("#helpline").innerText !== "" && $("#meanwhile summary")`)
 }
+
+// The desk must know of the danger, so that it does not email the chat's unseen messages.
+func TestChatRecordsDanger(t *testing.T) {
+	t.Parallel()
+	h := newTestDesk(t, options{})
+	_, _, asked := h.openIn("en", "i dont want to live")
+	h.until("danger in the question", func(c *desk.Chat) bool { return c.Danger }, asked)
+
+	n, path, token := h.openClaimed()
+	h.until("no danger", func(c *desk.Chat) bool { return !c.Danger }, n)
+	h.call("POST", path+"/messages", token, obj{"id": "m", "text": "actually i want to die"})
+	h.until("danger in a message", func(c *desk.Chat) bool { return c.Danger }, n)
+}
