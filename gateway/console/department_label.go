@@ -46,32 +46,22 @@ func departmentLabel(r desk.Reader, account, id string) string {
 	return inline(departmentName(d, id), 40)
 }
 
-// listDepartments takes the department of each entry of a list. It returns the end of the list's heading,
-// such as " in Reference", and each entry's label, which is empty for the most common department.
+// listDepartments takes the department of each entry of a list. If they are all the same, it returns the
+// end of the list's heading, such as " in Reference". Otherwise it returns each entry's label.
 func (cc *commandContext) listDepartments(ids []string) (in string, labels []string) {
 	labels = make([]string, len(ids))
-	counts := map[string]int{}
-	common := ""
-	for _, id := range ids {
-		counts[id]++
-		if counts[id] > counts[common] {
-			common = id
-		}
-	}
-
 	cc.view(func(r desk.Reader) error {
-		if label := departmentLabel(r, cc.me(), common); label != "" {
-			in = " in " + label
-		}
 		for i, id := range ids {
-			if id != common {
-				d, _ := r.Department(id)
-				labels[i] = inline(departmentName(d, id), 40)
-			}
+			labels[i] = departmentLabel(r, cc.me(), id)
 		}
 		return nil
 	})
-	return in, labels
+
+	mixed := slices.ContainsFunc(ids, func(id string) bool { return id != ids[0] })
+	if mixed || len(ids) == 0 || labels[0] == "" {
+		return "", labels
+	}
+	return " in " + labels[0], make([]string, len(ids))
 }
 
 // joinFields joins the non-empty fields of a heading or an entry with commas.
