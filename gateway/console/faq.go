@@ -237,9 +237,7 @@ func (cc *commandContext) previewFAQ(inv invocation, q *desk.FAQ, text string) R
 	if l := cc.listWithEntry(faqList, 1); l != nil {
 		position = 1 + slices.IndexFunc(l.entries, func(e listEntry) bool { return e.value == q.Slug })
 	}
-	if position == 0 || cc.onPages { // otherwise the list above shows the question
-		text = wording.OneLine(q.Question) + "\n" + text
-	}
+	text = wording.OneLine(q.Question) + "\n" + text
 
 	send := cc.step(inv.publishLabel("it"), "faq", inv.number()).withArgs(fmt.Sprint(position))
 	switch {

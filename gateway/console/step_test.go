@@ -32,7 +32,6 @@ func TestAnswersRepeatNothing(t *testing.T) {
 		transcript:        "\n    | Sally: Two\n    | (just now) Sally: Three",
 	})
 	assertLastAnswersOmit(t, "", map[string]string{
-		"sally@1: !faq renew; sally@1: !1": "How do I renew a book?",
-		"sally: 2":                         "Maps",
+		"sally: 2": "Maps",
 	})
 }
