@@ -55,7 +55,15 @@ func banPatron(cc *commandContext, inv invocation) Response {
 	}
 
 	ban := &desk.BanPatron{Chat: inv.chat, Why: why, Address: optional && inv.banAddress}
-	response := cc.do(inv, ban, "Not banned").withText(text, inv.chat)
+	response, ok := cc.try(inv, ban, "Not banned")
+	if !ok {
+		if ban.Address && response.Refused != nil && response.Refused.Code == desk.Ended {
+			response.Text += " To block the IP address of a patron who returns, ban them in their next chat with " + banAddressOption + "."
+		}
+		return response
+	}
+
+	response = response.withText(text, inv.chat)
 	return cc.withMentions(response, why).withSteps(cc.step("Lift the ban", "unban", inv.chat))
 }
 

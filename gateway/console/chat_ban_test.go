@@ -57,3 +57,9 @@ func TestBanBlocksAddressOnlyOnRequest(t *testing.T) {
 		})
 	}
 }
+
+func TestSecondBanSaysHowToBlockAddress(t *testing.T) {
+	sr := newScriptRunner(t)
+	sr.assertTalk("Mia asks reference: Hi; sally: 1; sally@1: !ban rude")
+	sr.assertTalk("sally@1: !ban --ip rude", "Not banned", "ban them in their next chat")
+}
