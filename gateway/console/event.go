@@ -180,10 +180,16 @@ var eventTexts = map[desk.EventKind]func(eventView) string{
 		textIf("$Patron has closed the page of chat $chat, or lost the connection. You can still write, or close it.",
 			eventView.inChat),
 	),
-	desk.PatronAttached: textIf("$Patron is back in chat $chat and can read what you wrote there. No email will be sent.",
-		eventView.inChat, hasValue("back")),
+	desk.PatronAttached: firstText(
+		textIf("$Patron is back in chat $chat and can read what you wrote there. An earlier reply was already emailed.",
+			eventView.inChat, hasValue("back"), eventView.chatWasEmailed),
+		textIf("$Patron is back in chat $chat and can read what you wrote there. No email will be sent.",
+			eventView.inChat, hasValue("back")),
+	),
 	desk.AnswerHeld: firstText(
 		textIf(awaitsAddress, eventView.ownChat, eventView.chatRepliesStopped),
+		textWithHintIf("Your reply will be emailed in $seconds.", "\nUnsend it, and remove it from the chat: !undo",
+			eventView.ownChat, eventView.replyReachedBrowser),
 		textWithHintIf("Your reply will be emailed in $seconds.", "\nUnsend it: !undo", eventView.ownChat),
 	),
 	desk.PatronSilent: firstText(

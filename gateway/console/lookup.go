@@ -150,6 +150,10 @@ func (cc *commandContext) listPatrons(inv invocation, chat *desk.Chat, found []d
 		})
 	}
 
+	// Saving an address would email these messages, and picking must send nothing.
+	undelivered := chat != nil && len(chat.Attached) == 0 &&
+		get(cc, func(r desk.Reader) bool { return hasUndeliveredReply(r, chat) })
+
 	for _, p := range found {
 		e := listEntry{label: patronRecordLine(p), value: p.Email, args: wording.OneLine(p.FullName())}
 		if ruledOut.Has(p.Email) {
@@ -162,6 +166,9 @@ func (cc *commandContext) listPatrons(inv invocation, chat *desk.Chat, found []d
 		case hasEmail:
 		case missed:
 			e.text = cc.followUpPreview(inv, chat, e, len(l.entries)+1)
+		case undelivered:
+			save := cc.step("Save the address, and email your undelivered messages to it", "email", inv.number())
+			e.text = cc.answerf("%s", e.label).withSteps(save.withArgs(p.Email)).ForXMPP()
 		case inv.number() != 0:
 			e.command = "email"
 		}
@@ -193,6 +200,9 @@ func (cc *commandContext) listPatrons(inv invocation, chat *desk.Chat, found []d
 		a = cc.answerf("%s, who may be someone else:", heading).withSteps(ask)
 	default:
 		l.pick = "Save the address"
+		if undelivered {
+			l.pick = "Choose one"
+		}
 		a = cc.answerf("%s. Confirm the patron's identity before you save an address:", heading)
 	}
 

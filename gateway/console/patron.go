@@ -97,10 +97,24 @@ func (cc *commandContext) setContact(inv invocation, name, address string) Respo
 		cc.waitApplied(response.Reply)
 		response = cc.withRedirectNotice(response, inv.chat, address, before)
 	}
+	if cc.withholdsUnseen(inv.chat) {
+		response.Text += " Your earlier messages that the patron has not seen are not emailed there."
+		if len(response.Next) == 0 {
+			response = response.withSteps(cc.formStep("Answer by email", "mail", inv.chat, "TEXT"))
+		}
+	}
 	if linesWaited && len(response.Next) == 0 {
 		response = response.withSteps(cc.undoSendStep(inv.chat))
 	}
 	return response
+}
+
+// withholdsUnseen is desk.Reader.WithholdsUnseen for the sender.
+func (cc *commandContext) withholdsUnseen(number uint64) bool {
+	return get(cc, func(r desk.Reader) bool {
+		chat, err := r.Chat(number)
+		return err == nil && r.WithholdsUnseen(chat)
+	})
 }
 
 func setDetail(cc *commandContext, inv invocation) Response {

@@ -34,6 +34,28 @@ const awaitsAddress = "Your reply will be emailed only once the new address is a
 
 func (v eventView) chatRepliesStopped() bool { return v.r.ReplyAddress(v.chat).StopsChatReplies }
 
+// chatWasEmailed reports whether any of the chat's messages has been emailed.
+func (v eventView) chatWasEmailed() bool {
+	emailed, _ := v.r.EmailedRecipients(v.chat.Number)
+	return len(emailed) > 0
+}
+
+func (v eventView) replyReachedBrowser() bool { return !hasUndeliveredReply(v.r, v.chat) }
+
+// hasUndeliveredReply reports whether a chat ends with a staff message that the patron's browser lacks.
+func hasUndeliveredReply(r desk.Reader, chat *desk.Chat) bool {
+	for n := chat.MessageCount; n > 0; n-- {
+		m, err := r.ChatMessage(chat.Number, n)
+		if err != nil || m.From == desk.FromPatron {
+			break
+		}
+		if m.From == desk.FromStaff && m.Kind != desk.NoteMessage {
+			return m.Seq > chat.Received
+		}
+	}
+	return false
+}
+
 // addressNotice is AddressNotice for the sender.
 func (cc *commandContext) addressNotice(chat *desk.Chat) string {
 	return get(cc, func(r desk.Reader) string { return AddressNotice(r, chat) })

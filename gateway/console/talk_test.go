@@ -28,7 +28,7 @@ import (
 //	sally@1 (corrects X): Good day!     in place of the message with (id X); also (retracts X)
 //	Mia asks reference: How …?          a patron; "Mia is on URL" and "Mia has ADDRESS" before it say more
 //	Mia says 1: Thanks!   Mia leaves 1   Mia goes   Mia is back   Mia is here in 1
-//	Mia leaves her address in 1: ADDRESS   Mia rates 1 with 4
+//	Mia leaves her address in 1: ADDRESS   Mia rates 1 with 4   Mia receives 1   Mia sees 1
 //	urgent contacts lena   wait 20s   ben connects   ben disconnects   ben goes away   no quorum   quorum
 //	tag of reference renamed: OLD=NEW
 //	the call in 1 reaches lena          in her client; "reaches lena by mail" or "reaches the matrix" by other ways
@@ -266,7 +266,7 @@ func (sr *scriptRunner) skipEvents() {
 var (
 	typedLine  = regexp.MustCompile(`^([a-z]+)(?:@(t?\d+))?(?: \(([^)]*)\))?: (.*)$`)
 	askedLine  = regexp.MustCompile(`^([a-z]+)(?:@(t?\d+))? (offers|form|fills|intro|roster)(?: (.*))?$`)
-	patronLine = regexp.MustCompile(`^([A-Z][a-z]*) (asks|says|leaves her address in|leaves|goes|has|is back|is here in|rates)(?: ([^:]*?))?(?: with (\d))?(?:: (.*))?$`)
+	patronLine = regexp.MustCompile(`^([A-Z][a-z]*) (asks|says|leaves her address in|leaves|goes|has|is back|is here in|rates|receives|sees)(?: ([^:]*?))?(?: with (\d))?(?:: (.*))?$`)
 	pageLine   = regexp.MustCompile(`^([A-Z][a-z]*) is on (\S+)$`)
 	mailLine   = regexp.MustCompile(`^(mail|held mail) (\d+) from (\S+): (.*)$`)
 	mergeLine  = regexp.MustCompile(`^([a-z]+) merges (\d+) into (\d+)$`)
@@ -663,6 +663,8 @@ func (sr *scriptRunner) runPatronAction(name, verb, object, text string) {
 		sr.s.mustDo(patronActor(name), &desk.SetContact{Chat: chat, Email: text})
 	case "is here in":
 		sr.s.mustDo(patronActor(name), &desk.PatronIsHere{Chat: chat})
+	case "receives", "sees":
+		sr.s.mustDo(patronActor(name), &desk.MarkSeen{Chat: chat, Seq: sr.seq, Shown: verb == "sees"})
 	case "rates":
 		sr.s.mustDo(patronActor(name), &desk.RateChat{Chat: chat, Score: parsePlace(text).Chat})
 	case "leaves":
