@@ -52,9 +52,9 @@ func TestNewFieldsAreSet(t *testing.T) {
 
 	use := fieldUse{
 		// Apply sets these.
-		"FAQ.DraftReason":     true,
-		"Namesake.Expires":    true,
-		"StaffNotice.AtLimit": true,
+		"FAQ.DraftReason":          true,
+		"UsernameConflict.Expires": true,
+		"StaffNotice.AtLimit":      true,
 
 		// The model cannot predict their effect, so only Log has them.
 		"AskQuestion.ExtraLines": true,

@@ -83,7 +83,7 @@ func (s *simulation) patronGenerators() []generator {
 			copy(answers[:], s.preChatAnswers())
 			var moreAnswers [desk.MaxFormQuestions - desk.MaxPreChatQuestions]desk.FieldValue
 			copy(moreAnswers[:], rarely(s, s.preChatAnswers()))
-			return &desk.OpenChat{
+			open := &desk.OpenChat{
 				ID:          s.newID(),
 				Department:  s.department(),
 				Question:    s.question(),
@@ -100,9 +100,13 @@ func (s *simulation) patronGenerators() []generator {
 				Node:        s.node(),
 				NoStore:     s.chance(8),
 			}
+			open.Danger = suggestsDanger(open.Question)
+			return open
 		}},
 		{8, byPatron, func() desk.Command {
-			return &desk.PostChatMessage{Chat: s.chat(), ID: s.newID(), Kind: desk.TextMessage, Text: s.text()}
+			post := &desk.PostChatMessage{Chat: s.chat(), ID: s.newID(), Kind: desk.TextMessage, Text: s.text()}
+			post.Danger = suggestsDanger(post.Text)
+			return post
 		}},
 		{1, byPatron, func() desk.Command {
 			return &desk.PostFile{
@@ -355,3 +359,6 @@ func (s *simulation) wrapUpGenerators() []generator {
 		}},
 	}
 }
+
+// suggestsDanger fakes the widget's check of a patron's text. It holds for about one text in sixteen.
+func suggestsDanger(text string) bool { return len(text)%16 == 0 }
