@@ -158,7 +158,7 @@ func TestUndeliverableClearsWhenMailGoesThrough(t *testing.T) {
 			assertUndeliverable := func(want string) {
 				current := r.desk.Tickets()[0]
 				r.desk.Read(func(rd desk.Reader) error {
-					if got := strings.Join(rd.Undeliverable(current), " "); got != want {
+					if got := strings.Join(rd.UndeliverableAddresses(current), " "); got != want {
 						t.Errorf("got %q, want %q", got, want)
 					}
 					return nil

@@ -99,7 +99,7 @@ func (c *Cluster) ensureDeskID(ctx context.Context) error {
 	defer cancel()
 
 	admin := desk.Actor{Kind: desk.AdminKind, ID: c.cfg.ID}
-	result, err := c.Do(ctx, desk.Request{Actor: admin, Command: desk.SetDeskID(rand.Text())})
+	result, err := c.Do(ctx, desk.Request{Actor: admin, Command: desk.DeskIDCommand(rand.Text())})
 	if err == nil {
 		err = c.WaitApplied(ctx, result.Seq)
 	}

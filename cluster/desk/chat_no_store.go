@@ -86,7 +86,7 @@ func (s *state) deleteOptedOutCopies(forward *Ticket) {
 	}
 
 	for _, e := range find[TicketEntry](s, Range{Prefix: string(forward.key())}) {
-		if hasCopy && e.What == ForwardCopy {
+		if hasCopy && e.What == ForwardIncludedEntry {
 			e.Text = personalMask
 		}
 		if hasSubject {

@@ -339,7 +339,7 @@ func (c *erasureCounter) addSharedEntries(level uint64) {
 			c.noteChange(e)
 			c.tally.Mentions++
 		}
-		if e.Text != text || (mentioned && e.What == ForwardCopy) {
+		if e.Text != text || (mentioned && e.What == ForwardIncludedEntry) {
 			quotedIn = e.Ticket
 		}
 		if !mentioned && e.Ticket != quotedIn {

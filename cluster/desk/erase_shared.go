@@ -120,7 +120,7 @@ func (r *eraser) withdrawChat(chat *Chat, t *Ticket) {
 // tickets.
 func (r *eraser) clearForwardCopy(forward *Ticket) {
 	r.removeFromThread(forward, func(e *TicketEntry) bool {
-		if e.What == ForwardCopy {
+		if e.What == ForwardIncludedEntry {
 			e.Text = erasedMask
 			e.Copied = nil
 			e.Cc = nil
@@ -178,7 +178,7 @@ func (r *eraser) scrubEntry(found *TicketEntry) {
 	switch {
 	case r.person.ownsEntry(e):
 		r.eraseOwnEntry(e)
-	case e.What == ForwardCopy && containsAddress(e.Cc, r.person.Email) && !strings.Contains(text, erasedMask):
+	case e.What == ForwardIncludedEntry && containsAddress(e.Cc, r.person.Email) && !strings.Contains(text, erasedMask):
 		r.clearForwardCopy(t) // it has something of theirs that was not recognised
 		r.erasure.Tally.Mentions++
 	case r.person.leaveEntry(r.tx, e, r.meta.Level):

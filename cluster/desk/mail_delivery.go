@@ -91,9 +91,9 @@ func (s *state) clearFailedAddresses(m *MailOut, refused []string) {
 	put(s, t)
 }
 
-// Undeliverable returns the failed addresses of a ticket that staff still have to deal with. An
+// UndeliverableAddresses returns the failed addresses of a ticket that staff still have to deal with. An
 // address that was corrected or removed is left out once a message to the patron has been sent.
-func (r Reader) Undeliverable(t *Ticket) []string {
+func (r Reader) UndeliverableAddresses(t *Ticket) []string {
 	if len(t.Failed) == 0 {
 		return nil
 	}

@@ -15,8 +15,8 @@ const restoreNumberGap = 10_000
 // DeskID returns the desk's id; "" if it has none yet. A restored desk gets another id.
 func DeskID(src ReadTx) string { return settingOf(src, idSetting) }
 
-// SetDeskID returns the command that sets the desk's id.
-func SetDeskID(id string) *SetSetting {
+// DeskIDCommand returns the command that sets the desk's id.
+func DeskIDCommand(id string) *SetSetting {
 	return &SetSetting{Setting: Setting{Name: idSetting, Value: id}}
 }
 

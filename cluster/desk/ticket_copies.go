@@ -67,7 +67,7 @@ func (s *state) removeFromThread(t *Ticket, change func(*TicketEntry) bool) (fou
 		if e.FullText() != text {
 			s.removeContainers(e, len(e.Files))
 		}
-		if e.What == ForwardCopy {
+		if e.What == ForwardIncludedEntry {
 			s.releaseFiles(hashes...)
 		}
 	}
@@ -157,9 +157,9 @@ func (s *state) removeCopiesOf(message *TicketEntry, replacement string, pasted 
 				return true
 			case e.At < message.At:
 				return false
-			case e.What == ForwardCopy && wasSplit && t.Masked() && e.Seq < message.Seq:
+			case e.What == ForwardIncludedEntry && wasSplit && t.Masked() && e.Seq < message.Seq:
 				e.Text = replacement // it was anonymised without the message, and may no longer match it
-			case e.What == ForwardCopy:
+			case e.What == ForwardIncludedEntry:
 				for _, section := range sections {
 					e.Text = mask.ReplaceCopies(e.Text, section, replacement)
 				}

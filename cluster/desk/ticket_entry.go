@@ -102,7 +102,7 @@ type TicketEntry struct {
 	CardMasked bool           `since:"7"`              // a payment card number was removed from Text
 
 	Quote  QuoteChoice  `since:"7"` // for a reply
-	Copied []CopiedFile `since:"7"` // see ForwardCopy
+	Copied []CopiedFile `since:"7"` // see ForwardIncludedEntry
 
 	// Set once a redaction or erasure has deleted the original email; see ticket_original.go.
 	OriginalGone bool         `since:"8"`
@@ -233,7 +233,7 @@ func (s *state) addEntry(t *Ticket, e TicketEntry) Result {
 	t.Updated = s.now
 
 	event := Event{Kind: EntryAdded, Entry: e.N, Staff: e.By, Value: string(e.Kind), To: string(e.Held)}
-	if e.Auto || e.Unseen || t.Spam || e.What == ForwardCopy || e.CopyOf != (EntryRef{}) {
+	if e.Auto || e.Unseen || t.Spam || e.What == ForwardIncludedEntry || e.CopyOf != (EntryRef{}) {
 		event.N = 1
 	}
 

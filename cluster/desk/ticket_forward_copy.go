@@ -10,9 +10,9 @@ import (
 	"time"
 )
 
-// ForwardCopy is the What of a forward's first entry. Its Text and Copied hold the included messages
+// ForwardIncludedEntry is the What of a forward's first entry. Its Text and Copied hold the included messages
 // and files, and its Cc lists their authors, for erasure. The forward's first email carries it.
-const ForwardCopy = "forward-copy"
+const ForwardIncludedEntry = "forward-copy"
 
 // CopiedFile is a file that a forward includes. It shares the original's blob.
 type CopiedFile struct {
@@ -231,7 +231,7 @@ func itemSources(host *Ticket, items []ForwardItem) (numbers []uint64) {
 // copyForwardItems builds a forward's first entry. Its wording is stored, so changing it needs a
 // feature level.
 func copyForwardItems(items []ForwardItem, utcOffset time.Duration) (TicketEntry, error) {
-	e := TicketEntry{Kind: EntrySystem, From: FromSystem, What: ForwardCopy}
+	e := TicketEntry{Kind: EntrySystem, From: FromSystem, What: ForwardIncludedEntry}
 	zone := time.FixedZone("", int(utcOffset/time.Second))
 
 	var sections []string

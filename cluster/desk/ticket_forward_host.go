@@ -79,7 +79,7 @@ func (s *state) reportToParent(forward *Ticket, e *TicketEntry) {
 // forwardEventFor returns how a parent records an entry of its forward, or "" if it does not.
 func forwardEventFor(e *TicketEntry) string {
 	switch {
-	case e.What == ForwardCopy:
+	case e.What == ForwardIncludedEntry:
 		return ForwardStarted
 	case e.What == bounced, e.What == mailFailed, e.What == mailDoubtful:
 		return ForwardFailed

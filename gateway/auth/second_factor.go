@@ -141,9 +141,9 @@ type SecondFactors interface {
 	Use(ctx context.Context, x *desk.UseSecondFactor) (desk.Result, error)
 }
 
-// TwoFactorCodes holds the TOTP or recovery codes that a user entered. If two are required, Next is the
+// EnteredCodes holds the TOTP or recovery codes that a user entered. If two are required, Next is the
 // following TOTP code or a second recovery code.
-type TwoFactorCodes struct{ Code, Next string }
+type EnteredCodes struct{ Code, Next string }
 
 // RequiredCodes returns an account's second factor and the number of codes required in this browser.
 func (s *Service) RequiredCodes(
@@ -156,7 +156,7 @@ func (s *Service) RequiredCodes(
 // across all nodes, networks and browsers, and their responses are delayed. Correct codes are never
 // throttled.
 func (s *Service) TwoFactor(
-	ctx context.Context, store SecondFactors, account string, codes TwoFactorCodes, t WebAttempt, now time.Time,
+	ctx context.Context, store SecondFactors, account string, codes EnteredCodes, t WebAttempt, now time.Time,
 ) error {
 	known := s.codeBrowser(t.Browser, account)
 	from := source{"code " + account, cmp.Or(known, limit.Network(t.From).String())}
@@ -186,7 +186,7 @@ func (s *Service) TwoFactor(
 // legacyTwoFactor is used while some nodes are too old to count wrong codes. It throttles each
 // source instead.
 func (s *Service) legacyTwoFactor(
-	ctx context.Context, store SecondFactors, f *desk.SecondFactor, codes TwoFactorCodes, from source, now time.Time,
+	ctx context.Context, store SecondFactors, f *desk.SecondFactor, codes EnteredCodes, from source, now time.Time,
 ) error {
 	try, err := s.webThrottle.begin(ctx, from)
 	if err != nil {
@@ -211,7 +211,7 @@ func (s *Service) legacyTwoFactor(
 // commits nothing, since there is nothing left to count.
 func (s *Service) useCodes(
 	ctx context.Context, store SecondFactors, f *desk.SecondFactor,
-	wanted desk.RequiredCodes, codes TwoFactorCodes, known bool, now time.Time,
+	wanted desk.RequiredCodes, codes EnteredCodes, known bool, now time.Time,
 ) (valid bool, err error) {
 	cmd := &desk.UseSecondFactor{Account: f.Account, Count: true, Known: known}
 	last := cmp.Or(codes.Next, codes.Code)

@@ -77,7 +77,7 @@ func TestSecondFactorDuringGuessing(t *testing.T) {
 
 		began := time.Now()
 		for i := range 200 {
-			err := s.TwoFactor(t.Context(), store, "ana", TwoFactorCodes{Code: fmt.Sprintf("%06d", i), Next: fmt.Sprintf("%06d", i+1)}, WebAttempt{From: office}, now)
+			err := s.TwoFactor(t.Context(), store, "ana", EnteredCodes{Code: fmt.Sprintf("%06d", i), Next: fmt.Sprintf("%06d", i+1)}, WebAttempt{From: office}, now)
 			if condition(err) != NotAuthorized {
 				t.Fatalf("try %d: %v", i, err)
 			}
@@ -86,12 +86,12 @@ func TestSecondFactorDuringGuessing(t *testing.T) {
 		if d := time.Since(began); d < 20*time.Minute {
 			t.Errorf("200 answers came within %s", d)
 		}
-		if err := s.TwoFactor(t.Context(), store, "ana", TwoFactorCodes{Code: code(0)}, WebAttempt{From: netip.MustParseAddr("203.0.113.1")}, now); condition(err) != NotAuthorized {
+		if err := s.TwoFactor(t.Context(), store, "ana", EnteredCodes{Code: code(0)}, WebAttempt{From: netip.MustParseAddr("203.0.113.1")}, now); condition(err) != NotAuthorized {
 			t.Errorf("one right code after 200 wrong ones: %v", err)
 		}
 
 		began = time.Now()
-		if err := s.TwoFactor(t.Context(), store, "ana", TwoFactorCodes{Code: code(0), Next: code(30 * time.Second)}, WebAttempt{From: office}, now); err != nil {
+		if err := s.TwoFactor(t.Context(), store, "ana", EnteredCodes{Code: code(0), Next: code(30 * time.Second)}, WebAttempt{From: office}, now); err != nil {
 			t.Errorf("ana, with two in a row: %v", err)
 		}
 		if d := time.Since(began); d != 0 {

@@ -207,7 +207,7 @@ func entryText(e *desk.TicketEntry, me string, name func(account string) string)
 		return "The patron has opted out of texts."
 	case e.What == desk.RequesterKept:
 		return wording.RequesterKept(e.Ref)
-	case e.What == desk.ForwardCopy:
+	case e.What == desk.ForwardIncludedEntry:
 		return forwardCopyText(e, text)
 	case e.Kind == desk.EntrySystem || e.Kind == desk.EntryMailOut || e.CopyOf.Ticket != 0:
 		return ""

@@ -133,7 +133,7 @@ func (m *mapper) stateOf(row sheet.Row, question string) rowState {
 	for heading, text := range row.Texts("topics") {
 		for _, topic := range splitList(text, ";|\n") {
 			restricts := !m.ownExport && hasRestrictedLabel(topic)
-			if restricts || isCollection(heading) || m.values.HasChoice(heading, topic) {
+			if restricts || isCollection(heading) || m.values.HasMappedValue(heading, topic) {
 				apply("label", heading, topic)
 			}
 		}

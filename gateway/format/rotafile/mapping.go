@@ -58,7 +58,7 @@ func (imp *importer) mapStaff(e entry) (staff []*desk.Staff, warning string, err
 
 	v := imp.values.Map(imp.people, e.heading, text, func() sheet.Guess { return imp.guessStaff(e, err) })
 	switch {
-	case !imp.review && !imp.values.HasChoice(e.heading, text):
+	case !imp.review && !imp.values.HasMappedValue(e.heading, text):
 		return staff, warning, err
 	case v.Chosen && v.Choice == noShift:
 		return nil, "", fmt.Errorf("«%s» is mapped to no shift", truncate(text))

@@ -176,8 +176,10 @@ func (m *Mapper) MapField(target Target, row Row, field string, guess func(headi
 	return nil
 }
 
-// HasChoice reports whether the user mapped a value.
-func (m *Mapper) HasChoice(heading, text string) bool { return m.given[ValueKey(heading, text)] != "" }
+// HasMappedValue reports whether the user mapped a value.
+func (m *Mapper) HasMappedValue(heading, text string) bool {
+	return m.given[ValueKey(heading, text)] != ""
+}
 
 func (m *Mapper) column(target Target, heading string) *mappedColumn {
 	id := [2]string{Key(heading), target.Name}

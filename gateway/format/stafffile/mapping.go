@@ -138,7 +138,7 @@ func (m mapper) role(row sheet.Row, name string) (role desk.Role, err error) {
 	var decided *sheet.Value
 	var first string
 	for heading, cell := range row.Cells("role") {
-		chosen := m.HasChoice(heading, cell)
+		chosen := m.HasMappedValue(heading, cell)
 
 		// Entra ID calls every account that is not a guest a member.
 		if entraMember.Has(cell) && !strings.Contains(sheet.Key(heading), "rol") && !chosen {
@@ -191,7 +191,7 @@ func (m mapper) memberships(row sheet.Row) (ids []string) {
 	for heading, text := range row.Texts("departments") {
 		names := strings.FieldsFunc(text, func(r rune) bool { return strings.ContainsRune(",;|\n", r) })
 		names = names[:min(len(names), desk.MaxDepartments)]
-		chosen := slices.ContainsFunc(names, func(name string) bool { return m.HasChoice(heading, name) })
+		chosen := slices.ContainsFunc(names, func(name string) bool { return m.HasMappedValue(heading, name) })
 		if text == "" || (len(m.departments) == len(defaults) && !chosen) {
 			continue
 		}
@@ -212,7 +212,7 @@ func (m mapper) memberships(row sheet.Row) (ids []string) {
 func (m mapper) joinsUnnamedDepartment(row sheet.Row) bool {
 	for heading, text := range row.Texts("departments") {
 		if text != "" {
-			return len(m.departments) == 1 && !m.HasChoice(heading, text) && m.guessDepartment(text) == sheet.Guess{}
+			return len(m.departments) == 1 && !m.HasMappedValue(heading, text) && m.guessDepartment(text) == sheet.Guess{}
 		}
 	}
 	return false

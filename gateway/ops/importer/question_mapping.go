@@ -141,7 +141,7 @@ var spentTarget = sheet.Target{Name: "Time spent", Options: []sheet.Option{
 
 func (f *questionFile) spent(row sheet.Row) desk.TimeSpent {
 	v := f.values.MapField(spentTarget, row, "spent", func(heading, cell string) sheet.Guess {
-		if isAmbiguousClock(cell, heading) && !f.values.HasChoice(heading, cell) {
+		if isAmbiguousClock(cell, heading) && !f.values.HasMappedValue(heading, cell) {
 			f.noteOnce(row, "times such as 1:30 under «%.60s» are read as hours and minutes; if they are minutes and seconds, "+
 				"add (mm:ss) to the heading", heading)
 		}

@@ -75,7 +75,7 @@ func currentPage(r *http.Request) string {
 // credentials yield a form.ValidationError.
 func (s *Service) VerifyReauth(w http.ResponseWriter, r *http.Request, who *Identity, c auth.SensitiveChange, field string) error {
 	password := r.PostFormValue(field)
-	codes := auth.TwoFactorCodes{Code: r.PostFormValue("present"), Next: r.PostFormValue("present2")}
+	codes := auth.EnteredCodes{Code: r.PostFormValue("present"), Next: r.PostFormValue("present2")}
 	for _, secret := range []string{field, "present", "present2"} {
 		r.PostForm.Del(secret) // never echo credentials in a page
 	}

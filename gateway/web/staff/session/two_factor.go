@@ -65,7 +65,7 @@ func (s *Service) SignInCode(w http.ResponseWriter, r *http.Request, _ *Identity
 		return s.showSignIn(w, r, signInData{Next: data.Next}, formErr)
 	}
 
-	codes := auth.TwoFactorCodes{Code: r.PostFormValue("code"), Next: r.PostFormValue("code2")}
+	codes := auth.EnteredCodes{Code: r.PostFormValue("code"), Next: r.PostFormValue("code2")}
 	attempt := auth.WebAttempt{From: s.Server.Address(r), Browser: s.browser(r)}
 	if err := s.Accounts.TwoFactor(r.Context(), secondFactors{s}, name, codes, attempt, s.Config.Now()); err != nil {
 		wrong := form.Invalid("That code isn’t right, or it was used before. Please try the next one that your app shows.", "code")

@@ -33,7 +33,7 @@ func (p *Pages) capturesMail() bool { return p.Config.Demo && p.deps.Replier != 
 
 // readDelivery reads what the ticket page says about how a reply would be delivered.
 func (p *Pages) readDelivery(rd desk.Reader, t *ticketData) {
-	t.Undeliverable = rd.Undeliverable(t.Ticket)
+	t.Undeliverable = rd.UndeliverableAddresses(t.Ticket)
 	t.MailStalled = p.mailStalledIn(rd, t.Department)
 }
 

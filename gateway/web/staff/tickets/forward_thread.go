@@ -35,7 +35,7 @@ type forwardsData struct {
 type forwardCard struct {
 	Data   *ticketData
 	Name   string
-	Copy   *desk.TicketEntry // see desk.ForwardCopy
+	Copy   *desk.TicketEntry // see desk.ForwardIncludedEntry
 	Status string
 	Time   session.DisplayTime // of Status
 	New    bool                // it has a reply that the user has not seen

@@ -66,7 +66,7 @@ type ticketData struct {
 	Chosen         []uploadView
 	NoteFiles      []uploadView
 	DefaultTo      string   // the recipients that are ticked without a draft, separated by spaces
-	Undeliverable  []string // see desk.Reader.Undeliverable
+	Undeliverable  []string // see desk.Reader.UndeliverableAddresses
 	LeftDrafts     []string // see leftDrafts
 	LookedUp       []uint64 // see desk.Reader.LookedUpChats
 	MailStalled    bool     // no mail account can send for its department
