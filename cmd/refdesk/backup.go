@@ -73,7 +73,7 @@ func printBackup(in *invocation, dir string, r backups.Result, asJSON bool) erro
 		return in.printJSON(map[string]any{"dir": dir, "bytes": r.Bytes, "manifest": r.Manifest})
 	}
 
-	fmt.Fprintf(in.stdout, "The desk as of event %d is in %s: %s, %d files. You need desk.key to restore it; keep a copy of the key elsewhere.\n",
-		r.Manifest.Seq, dir, wording.Size(uint64(r.Bytes)), r.Manifest.Files)
+	fmt.Fprintf(in.stdout, "The desk as of event %d is in %s: %s, %s. You need desk.key to restore it; keep a copy of the key elsewhere.\n",
+		r.Manifest.Seq, dir, wording.Size(uint64(r.Bytes)), wording.CountPlain(r.Manifest.Files, "file"))
 	return nil
 }
