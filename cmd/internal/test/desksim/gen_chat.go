@@ -4,6 +4,7 @@ package desksim
 
 import (
 	"cmp"
+	"hash/crc32"
 	"slices"
 	"time"
 
@@ -361,4 +362,4 @@ func (s *simulation) wrapUpGenerators() []generator {
 }
 
 // suggestsDanger fakes the widget's check of a patron's text. It holds for about one text in sixteen.
-func suggestsDanger(text string) bool { return len(text)%16 == 0 }
+func suggestsDanger(text string) bool { return crc32.ChecksumIEEE([]byte(text))%16 == 0 }
