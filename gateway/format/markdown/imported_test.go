@@ -19,6 +19,9 @@ func importAnswer(t rapid.TB, source string) string {
 	t.Helper()
 	file := "question,answer\nWhy?,\"" + strings.ReplaceAll(source, `"`, `""`) + "\"\n"
 	table, err := faqfile.Read(strings.NewReader(file), faqfile.Options{Table: true})
+	if err == nil && len(table.FAQs) == 0 && len(visibleWords(source)) == 0 {
+		return "" // an FAQ without an answer is skipped
+	}
 	if err != nil || len(table.FAQs) != 1 {
 		t.Fatalf("import %s: got %+v, %v, want one FAQ", source, table, err)
 	}
