@@ -2,7 +2,11 @@
 
 package console
 
-import "testing"
+import (
+	"testing"
+
+	"refdesk/cluster/desk"
+)
 
 // unseenAnswer leaves chat 1 with an answer that reached the patron's browser, but was not displayed.
 const unseenAnswer = "Mia asks reference: Renew?; sally: 1; sally@1: Hello; Mia sees 1; sally@1: Renewed.; Mia receives 1; "
@@ -44,5 +48,23 @@ func TestPickedAddressGetsNoEarlierMessage(t *testing.T) {
 
 	if got := sr.s.chat(1).Email; got != "" {
 		t.Errorf("got the address %q, want none", got)
+	}
+}
+
+func TestOfflineNoticeReportsMessagesWithheldForDanger(t *testing.T) {
+	const emailed = "your reply will be emailed to mia@example.org."
+	for _, c := range []struct {
+		danger        bool
+		receipt, want string
+	}{
+		{true, "receives", emailed + " " + unseenNotEmailed},
+		{true, "sees", emailed + "\n"},
+		{false, "receives", emailed + "\n"},
+	} {
+		sr := newScriptRunner(t)
+		sr.assertTalk("Mia has mia@example.org; Mia asks reference: Renew?; sally: 1; sally@1: Hello; Mia sees 1")
+		sr.s.mustDo(patronActor("Mia"), &desk.PostChatMessage{Chat: 1, ID: "more", Kind: desk.TextMessage, Text: "Help", Danger: c.danger})
+		sr.assertTalk("sally@1: Renewed.; Mia " + c.receipt + " 1; Mia goes 1")
+		sr.assertTalk("wait 100s", c.want)
 	}
 }

@@ -85,9 +85,15 @@ func absenceText(r desk.Reader, chat *desk.Chat, chatName string) (text string, 
 	case to == "":
 		return absent + " With no email address, an answer reaches them only if they do.", true
 	case chat.Left():
-		return absent + " Your reply will be emailed to " + inline(to, 254) + ".", false
+		text = absent + " Your reply will be emailed to " + inline(to, 254) + "."
+	default:
+		text = absent + " Until then, your reply will be emailed to " + inline(to, 254) + "."
 	}
-	return absent + " Until then, your reply will be emailed to " + inline(to, 254) + ".", false
+
+	if hasWithheldMessages(r, chat) {
+		text += " " + unseenNotEmailed
+	}
+	return text, false
 }
 
 func patronGoneText(v eventView) string {
