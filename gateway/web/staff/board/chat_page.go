@@ -42,6 +42,8 @@ type chatData struct {
 
 	AnswerInNote bool // Answered must open the Close form, which has the warning
 
+	AwaitsEmail bool // the user's messages are about to be emailed, and can be unsent
+
 	Restorable bool // the chat was dismissed, and can return to Missed chats
 	undoable   bool // the last action can still be undone
 }
@@ -70,6 +72,7 @@ func (b *Board) ChatPage(w http.ResponseWriter, r *http.Request, who *session.Id
 			c.Department = chat.Department
 			c.Status = wording.ChatStatus(rd, chat)
 			c.AnswerInNote = answerInNoteWarning(rd, n, who.Account) != ""
+			c.AwaitsEmail = c.Head.Mine && c.Head.Gone && c.Head.MailAt != 0 && !rd.ReplyAddress(chat).StopsChatReplies
 			c.undoable = b.Now() <= max(rd.UndoDeadline(chat), c.Head.MailAt)
 			c.Restorable = c.undoable && chat.Restorable() && who.Role >= desk.RoleOperator
 			if rd.CanSeeRating(chat) {

@@ -297,8 +297,8 @@ export class Patron {
     for (const [command, values] of changes) {
       const a = await this.link.ask({ type: "run", chat: c.number, command, values });
       if (a.refused) return this.say(c, a.text ?? "That could not be saved.");
-      if (command === "email" && (c.head?.ticket || c.head?.team_ticket)) {
-        this.report(c, a); // it says where the ticket's replies went
+      if (command === "email" && (c.head?.ticket || c.head?.team_ticket || a.steps?.length)) {
+        this.report(c, a); // it says what happens to earlier replies
         if (c === this.chat && !this.beside && a.steps?.length) this.toggle(false);
       }
     }
