@@ -16,6 +16,7 @@ import (
 	"refdesk/cluster/lib/textutil"
 	"refdesk/cmd/internal/ctl"
 	"refdesk/gateway/format/sheet"
+	"refdesk/gateway/wording"
 )
 
 // importMapping holds the user's choices for an import, in the form of a mapping file.
@@ -266,6 +267,8 @@ func fieldList(names sheet.Headings) string {
 func (f fileFlags) withMappingHint(err error, r sheet.Report) error {
 	switch {
 	case strings.Contains(err.Error(), "--dates"):
+	case strings.Contains(err.Error(), wording.AfterUpgrade):
+		return withAddChangedHint(err, r)
 	case errors.Is(err, sheet.ErrOpenQuestions):
 		return doubtsError(r.OpenDoubts())
 	case r.MustChoose != "":

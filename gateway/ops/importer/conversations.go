@@ -158,7 +158,7 @@ func planConversations(ctx context.Context, d *Importer, f *File) (*Plan, error)
 }
 
 var errOlderNode = errors.New("a node with an older release may run this import, and would add rows that the desk already has, " +
-	"or close unanswered tickets; import the file once all nodes are upgraded")
+	"or close unanswered tickets; import the file " + wording.AfterUpgrade)
 
 func wasOrWere(n int) string {
 	if n == 1 {
