@@ -225,16 +225,17 @@ func (n *node) updatePeers() error {
 func (n *node) advance(ctx context.Context) (done bool, err error) {
 	v := n.ask(ctx)
 	s := decide(v)
+	status := describe(s, n.state.Level, slices.Contains(v.voters, v.self))
 	switch {
 	case ctx.Err() != nil:
 		return false, ctx.Err()
 	case s.action == start:
 		return true, nil
 	case s.action == awaitHold && n.port == nil:
-		return false, errors.New(describe(s, n.state.Level))
+		return false, errors.New(status)
 	}
 
-	n.report(describe(s, n.state.Level))
+	n.report(status)
 	if s.action == fetch || s.action == convert {
 		err := n.replaceData(ctx, v, s)
 		if err == nil {

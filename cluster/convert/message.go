@@ -25,7 +25,7 @@ const (
 )
 
 // describe tells an admin what a node at the given feature level is doing or waiting for.
-func describe(s step, level uint64) string {
+func describe(s step, level uint64, voter bool) string {
 	nodes := strings.Join(s.nodes, ", ")
 	needed := fmt.Sprintf("The data must be converted from feature level %d to %d", level, desk.Floor)
 
@@ -45,6 +45,10 @@ func describe(s step, level uint64) string {
 			"That normally takes a moment. Only if they are lost for good, run refdesk recover on this node.", nodes)
 	}
 
+	if level == 0 && !voter { // a node that is joining
+		return "Waiting for an up-to-date copy of the desk's data. Upgrade a node of the desk to this release; " +
+			"this node then continues by itself."
+	}
 	return fmt.Sprintf("%s. Waiting for an up-to-date copy from a node that serves with this release. %s "+
 		"If no node can serve without this one, start %s on it once.", needed, unchanged, consensus.FloorRelease)
 }
