@@ -90,7 +90,6 @@ func (s *state) takeOverQuietTicket(chat *Chat, department, subject string) *Tic
 	t.By = s.staffActor()
 	t.Name = chat.Name
 	t.Assignee = ""
-	t.Acked = false
 	department = cmp.Or(department, t.Department)
 	s.moveTicketTags(t, department)
 	t.Department = department
