@@ -58,16 +58,21 @@ func (m *ChatMessage) isForPatron() bool {
 	return m.From == FromStaff && m.Kind != NoteMessage && m.Text != redactedMask
 }
 
-// readUpTo returns the seq up to which a chat's messages need no email. Delivery is enough in an
-// urgent, Danger or NoStore chat, whose patron may not want it in their mailbox, for messages that a
-// reply in the ticket has superseded, and for those written before staff entered the address.
+// readUpTo returns the seq up to which a chat's messages need no email. Delivery is enough in a
+// sensitive chat, for messages that a reply in the ticket has superseded, and for those written before
+// staff entered the address.
 func (s *state) readUpTo(chat *Chat) uint64 {
-	if !s.tracksDisplay(chat) || chat.NoStore || chat.Danger || s.urgent(chat.Number) != nil {
+	if !s.tracksDisplay(chat) || isSensitive(s.tx, chat) {
 		return chat.Received
 	}
 
 	seen := max(chat.Shown, chat.LeftSeq, chat.StaffEmailSeq)
 	return min(chat.Received, max(seen, s.lastTicketReply(chat, seen)))
+}
+
+// isSensitive reports whether a chat's patron may not want its text in their mailbox.
+func isSensitive(src ReadTx, chat *Chat) bool {
+	return chat.NoStore || chat.Danger || load[UrgentChat](src, chatKey(chat.Number)) != nil
 }
 
 // withholdUnseen is called when a patron's address changes. If staff changed it, it may be another
@@ -79,10 +84,15 @@ func (s *state) withholdUnseen(chat *Chat) {
 }
 
 // WithholdsUnseen reports whether the absent patron of a chat has unseen messages that are not emailed
-// because they are older than the address.
+// because the chat is sensitive, or because they are older than the address.
 func (r Reader) WithholdsUnseen(chat *Chat) bool {
 	if chat.Shown == 0 || len(chat.Attached) > 0 {
 		return false
+	}
+
+	withheldUpTo := chat.Received
+	if !isSensitive(r.src, chat) {
+		withheldUpTo = min(withheldUpTo, chat.StaffEmailSeq)
 	}
 
 	seen := max(chat.Shown, chat.LeftSeq, chat.PatronSeq)
@@ -90,7 +100,7 @@ func (r Reader) WithholdsUnseen(chat *Chat) bool {
 		if m.Seq <= seen {
 			break
 		}
-		if m.isForPatron() && m.Seq <= min(chat.Received, chat.StaffEmailSeq) {
+		if m.isForPatron() && m.Seq <= withheldUpTo {
 			return true
 		}
 	}

@@ -90,7 +90,7 @@ func absenceText(r desk.Reader, chat *desk.Chat, chatName string) (text string, 
 		text = absent + " Until then, your reply will be emailed to " + inline(to, 254) + "."
 	}
 
-	if hasWithheldMessages(r, chat) {
+	if r.WithholdsUnseen(chat) {
 		text += " " + unseenNotEmailed
 	}
 	return text, false

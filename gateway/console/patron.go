@@ -111,22 +111,11 @@ func (cc *commandContext) setContact(inv invocation, name, address string) Respo
 
 const unseenNotEmailed = "Your earlier messages that the patron has not seen are not emailed there."
 
-// hasWithheldMessages reports whether messages reached an absent patron's browser unseen and are not
-// emailed. In an urgent, Danger or NoStore chat that applies to all of them, not only to those that are
-// older than the address.
-func hasWithheldMessages(r desk.Reader, chat *desk.Chat) bool {
-	scope := *chat
-	if _, err := r.Urgent(chat.Number); err == nil || chat.Danger || chat.NoStore {
-		scope.StaffEmailSeq = chat.Received
-	}
-	return r.WithholdsUnseen(&scope)
-}
-
-// withholdsUnseen is hasWithheldMessages for the sender.
+// withholdsUnseen is desk.Reader.WithholdsUnseen for the sender.
 func (cc *commandContext) withholdsUnseen(number uint64) bool {
 	return get(cc, func(r desk.Reader) bool {
 		chat, err := r.Chat(number)
-		return err == nil && hasWithheldMessages(r, chat)
+		return err == nil && r.WithholdsUnseen(chat)
 	})
 }
 
