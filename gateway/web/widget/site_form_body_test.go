@@ -45,7 +45,8 @@ func TestSiteFormLimits(t *testing.T) {
 		{"largest file", filePart("a.txt", desk.MaxFile) + question, 200, "Thank you"},
 		{"one byte more", question + filePart("a.txt", desk.MaxFile+1), 413, "Where is the atlas?"},
 		{"much larger file", question + filePart("a.txt", desk.MaxFile+1<<20), 413, "Files can be up to 10 MB."},
-		{"two files", question + filePart("a.txt", 1) + filePart("b.txt", 1), 422, "Where is the atlas?"},
+		{"ten files", question + strings.Repeat(filePart("a.txt", 1), 10), 200, "Thank you"},
+		{"eleven files", question + strings.Repeat(filePart("a.txt", 1), 11), 422, "Where is the atlas?"},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			h := newTestDesk(t, options{keeper: &fakeFileKeeper{}})

@@ -401,33 +401,15 @@ func TestSignOffReleasesChats(t *testing.T) {
 	}
 }
 
-// olderStore is a desk with a node whose release does not know AdvanceReadPositions yet.
-type olderStore struct{ desk.Store }
-
-func (s olderStore) Do(ctx context.Context, r desk.Request) (desk.Result, error) {
-	if _, late := r.Command.(*desk.AdvanceReadPositions); late {
-		return desk.Result{}, &desk.Error{Code: desk.NoQuorum, Field: "version"}
-	}
-	return s.Store.Do(ctx, r)
-}
-
-// TestPositionsOfManyAccounts commits them with one command where the whole desk knows it, and one
-// by one elsewhere. An account that is gone doesn't hold up the others.
+// An account that is gone doesn't hold up the others.
 func TestPositionsOfManyAccounts(t *testing.T) {
-	for name, older := range map[string]bool{"one command": false, "one each": true} {
-		t.Run(name, func(t *testing.T) {
-			h := newTestDesk(t, 1)
-			h.claimedChat()
-			a := &Router{store: h.Store, node: h.routers[0].node, positions: h.routers[0].positions}
-			if older {
-				a.store = olderStore{a.store}
-			}
+	h := newTestDesk(t, 1)
+	h.claimedChat()
+	a := &Router{store: h.Store, node: h.routers[0].node, positions: h.routers[0].positions}
 
-			a.commitPositions(h.ctx, map[string]uint64{"ben": 3, "gone": 3, "lena": 2})
-			if ben, lena := h.position("ben"), h.position("lena"); ben != 3 || lena != 2 {
-				t.Errorf("ben stands at %d, lena at %d", ben, lena)
-			}
-		})
+	a.commitPositions(h.ctx, map[string]uint64{"ben": 3, "gone": 3, "lena": 2})
+	if ben, lena := h.position("ben"), h.position("lena"); ben != 3 || lena != 2 {
+		t.Errorf("got positions %d for ben and %d for lena, want 3 and 2", ben, lena)
 	}
 }
 

@@ -157,6 +157,14 @@ func TestUsernameConflictsAfterUpgrade(t *testing.T) {
 	c.LDAPAuthenticator.Store = store
 
 	l := c.library(t, store)
+	phc, err := stafftest.Hashed() // the dump has real hashes, but these tests use a cheap one
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, account := range []string{"ida", "ben", "ana"} {
+		l.DoAsAdmin(&desk.SetWebPassword{Account: account, PHC: phc})
+	}
+
 	assertSignsInAs(l, "ben@u.example", "password of ben", "ben")
 	ida := l.As("ida")
 	ida.Get("/people").AssertContains(t, http.StatusOK, "can sign in as ben only because", "can sign in as ida only because", "That’s me")

@@ -51,7 +51,7 @@ func TestUndoDismissRestoresChats(t *testing.T) {
 		l.AdvanceClock(2 * time.Minute)
 		l.As("lena").PostAndFollow("/missed/restore", "chats", chats).AssertContains(t, http.StatusOK, "2 chats restored", "ticket pending")
 		got := []*desk.Chat{l.Chat(missed), l.Chat(promised)}
-		if diff := cmp.Diff(want, got, cmpopts.IgnoreFields(desk.Chat{}, "Lines", "Undo")); diff != "" {
+		if diff := cmp.Diff(want, got, cmpopts.IgnoreFields(desk.Chat{}, "MessageCount", "Undo")); diff != "" {
 			t.Errorf("restored chats (-want +got):\n%s", diff)
 		}
 		l.AdvanceClock(48 * time.Hour)
