@@ -149,22 +149,20 @@ func TestUsernameConflictsAfterUpgrade(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	var subjects []string // the directory chooses them at random
-	for _, p := range people {
-		subjects = append(subjects, "00000000-0000-0000-0000-000000000"+p.Account, p.Subject)
-	}
-	store := olddesktest.Open(t, "linked_by_username", subjects...)
-	c.LDAPAuthenticator.Store = store
-
-	l := c.library(t, store)
-	phc, err := stafftest.Hashed() // the dump has real hashes, but these tests use a cheap one
+	cheapHash, err := stafftest.Hashed()
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, account := range []string{"ida", "ben", "ana"} {
-		l.DoAsAdmin(&desk.SetWebPassword{Account: account, PHC: phc})
-	}
 
+	const dumpedHash = "$argon2id$v=19$m=19456,t=2,p=1$qqVG8ZpKJovzwJ9KfDspIQ$QCngeJdr+p7pzs8dtviaqwh4yJsVOGLC9awpg4hhFGQ"
+	replacements := []string{dumpedHash, cheapHash}
+	for _, p := range people { // the directory chooses the subjects at random
+		replacements = append(replacements, "00000000-0000-0000-0000-000000000"+p.Account, p.Subject)
+	}
+	store := olddesktest.Open(t, "linked_by_username", replacements...)
+	c.LDAPAuthenticator.Store = store
+
+	l := c.library(t, store)
 	assertSignsInAs(l, "ben@u.example", "password of ben", "ben")
 	ida := l.As("ida")
 	ida.Get("/people").AssertContains(t, http.StatusOK, "can sign in as ben only because", "can sign in as ida only because", "That’s me")
