@@ -50,8 +50,8 @@ func TestAdministration(t *testing.T) {
 	refuses("short name already", 1, "dept", "add", "maps")
 	refuses("9:30am-5pm", 2, "dept", "set", "maps", "--hours", "mon 9:30-5:00")
 	refuses("01:00-04:00", 2, "dept", "add", "night", "--hours", "sun 1:00-4:00")
-	says("sun 1:00-4:00", "dept", "set", "maps", "--hours", "sun 01:00-04:00")
-	says("mon 9:00-17:00, sun 1:00-4:00", "dept", "set", "maps", "--hours", "mon 9-17, sun 1:00-4:00")
+	says("sun 01:00-04:00", "dept", "set", "maps", "--hours", "sun 01:00-04:00")
+	says("mon 9:00-17:00, sun 01:00-04:00", "dept", "set", "maps", "--hours", "mon 9-17, sun 1:00-4:00")
 	refuses("1pm-4pm", 2, "dept", "set", "maps", "--hours", "sat-sun 1:00-4:00")
 	for hours, warns := range map[string]bool{"mon 8-9": true, "sun 1-5pm": false, "sat 22-2": false, "mon 9-5pm": false, "always": false} {
 		if code, _, errs := refdesk(t, "dept", "set", "maps", "--hours", hours, "--dir", data); code != 0 || strings.Contains(errs, "If you meant") != warns {

@@ -25,7 +25,7 @@ func TestFilesImportedByLastReleaseAddNothingAfterUpgrade(t *testing.T) {
 		{"questions import", "Date,Method,Question type,Standort\n2025-03-03,Virtual,Maps,\n" +
 			"2025-03-03,Text chat,1 - Directional question,\n2025-03-04 10:00,Virtual - email,Fees,Annex\n"},
 	}
-	addsNothing := regexp.MustCompile(`\b0 (imported|(people )?new, (0|\d+ (existing|already)))`)
+	addsNothing := regexp.MustCompile(`\b0 (imported|(people )?new, (0|\d+ (existing|already|known)))`)
 
 	r := startProgram(t, releaseBinary(t, compat.LastRelease), 1)
 	importAll := func(wantNothing bool) {
