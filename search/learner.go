@@ -127,7 +127,7 @@ func (l *Learner) processEvents(ctx context.Context, events []desk.Event) error 
 
 	for _, proposal := range found {
 		if _, err := l.store.Do(ctx, desk.Request{Actor: l.node, Command: proposal}); err != nil {
-			// Harmless: the record was deleted, or a node is too old for the command.
+			// Harmless: the record may have been deleted.
 			l.log.DebugContext(ctx, "failed to suggest FAQ phrasing", "err", err)
 		}
 	}

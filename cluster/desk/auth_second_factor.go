@@ -82,9 +82,8 @@ type RequiredCodes uint8
 // After a few failed attempts in a day, signing in requires two codes at once. Guessing both is
 // infeasible, but the owner always has them, so a brute-force attack cannot lock the owner out.
 const (
-	OneCode          RequiredCodes = iota
-	TwoCodes                       // two consecutive TOTP codes, or two recovery codes
-	OneCodeUncounted               // like OneCode, but a wrong one is not counted
+	OneCode  RequiredCodes = iota
+	TwoCodes               // two consecutive TOTP codes, or two recovery codes
 )
 
 const (

@@ -164,9 +164,6 @@ func (s *Service) TwoFactor(
 	if err != nil || f == nil {
 		return &Failure{Condition: TemporaryFailure, Err: errors.Join(err, errors.New("no second factor"))}
 	}
-	if wanted == desk.OneCodeUncounted {
-		return s.legacyTwoFactor(ctx, store, f, codes, from, now)
-	}
 
 	valid, err := s.useCodes(ctx, store, f, wanted, codes, known != "", now)
 	if err != nil {
@@ -181,30 +178,6 @@ func (s *Service) TwoFactor(
 		return tryLater(err)
 	}
 	return fail(NotAuthorized)
-}
-
-// legacyTwoFactor is used while some nodes are too old to count wrong codes. It throttles each
-// source instead.
-func (s *Service) legacyTwoFactor(
-	ctx context.Context, store SecondFactors, f *desk.SecondFactor, codes EnteredCodes, from source, now time.Time,
-) error {
-	try, err := s.webThrottle.begin(ctx, from)
-	if err != nil {
-		return tryLater(err)
-	}
-	defer try.end()
-
-	valid, err := s.useCodes(ctx, store, f, desk.OneCodeUncounted, codes, false, now)
-	switch {
-	case err != nil:
-		return &Failure{Condition: TemporaryFailure, Err: err}
-	case !valid:
-		try.failed()
-		return fail(NotAuthorized)
-	}
-
-	try.succeeded()
-	return nil
 }
 
 // useCodes verifies the codes and marks them as used. If two are required and one is wrong, it

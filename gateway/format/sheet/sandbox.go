@@ -44,7 +44,7 @@ const queueTimeout = time.Minute
 func readWorkbook(out io.Writer, data []byte, k TableKind) error {
 	program := childProgram.Load()
 	if program == nil {
-		return convert(out, out, data, k)
+		return convert(out, data, k)
 	}
 
 	kindJSON, err := json.Marshal(k)
@@ -74,8 +74,6 @@ func readWorkbook(out io.Writer, data []byte, k TableKind) error {
 }
 
 // Serve runs in the child process. Its input is a line with the TableKind as JSON, then the workbook.
-// After the binary is upgraded, a parent from an older release may send only the workbook; it then
-// gets only the CSV.
 func Serve(in io.Reader, out io.Writer) error {
 	data, err := io.ReadAll(in)
 	if err != nil {
@@ -83,13 +81,9 @@ func Serve(in io.Reader, out io.Writer) error {
 	}
 
 	var k TableKind
-	if bytes.HasPrefix(data, []byte(zipMagic)) {
-		return convert(io.Discard, out, data, k)
-	}
-
 	line, data, _ := bytes.Cut(data, []byte("\n"))
 	if err := json.Unmarshal(line, &k); err != nil {
 		return fmt.Errorf("read the headings: %w", err)
 	}
-	return convert(out, out, data, k)
+	return convert(out, data, k)
 }

@@ -93,9 +93,9 @@ var excelOptions = excelize.Options{
 	LongTimePattern:   "hh:mm:ss",
 }
 
-// convert writes the sheetChoice to head as a line of JSON, and the chosen sheet to out as CSV. It
+// convert writes the sheetChoice as a line of JSON, and then the chosen sheet as CSV. It
 // stops at the first write error.
-func convert(head, out io.Writer, data []byte, k TableKind) error {
+func convert(out io.Writer, data []byte, k TableKind) error {
 	book, err := excelize.OpenReader(bytes.NewReader(data), excelOptions)
 	if err != nil {
 		return fmt.Errorf("the workbook can't be read; save it as .csv: %w", err)
@@ -110,7 +110,7 @@ func convert(head, out io.Writer, data []byte, k TableKind) error {
 
 	err = choice.readDetails(book, k)
 	if err == nil {
-		err = json.NewEncoder(head).Encode(choice)
+		err = json.NewEncoder(out).Encode(choice)
 	}
 	if err == nil {
 		err = writeSheet(out, book, choice.Sheet)

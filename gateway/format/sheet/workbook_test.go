@@ -274,14 +274,3 @@ func TestSheetWithTheHeadings(t *testing.T) {
 		}
 	}
 }
-
-// An earlier release sends only the workbook, and treats the whole output as the table.
-func TestServeForAnEarlierRelease(t *testing.T) {
-	file := rawWorkbook(t, func(w io.Writer) {
-		fmt.Fprint(w, `<row><c t="inlineStr"><is><t>Name</t></is></c></row><row><c t="inlineStr"><is><t>Zoë</t></is></c></row>`)
-	}, repeat("", 0))
-	var out strings.Builder
-	if err := Serve(bytes.NewReader(file), &out); err != nil || out.String() != "Name\nZoë\n" {
-		t.Errorf("got %q, %v, want only the CSV", out.String(), err)
-	}
-}
