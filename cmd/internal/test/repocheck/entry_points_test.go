@@ -118,7 +118,7 @@ func TestAdminOperationsAreNotDuplicated(t *testing.T) {
 			}
 		}
 		if len(by) > 1 && (by["the command line"] || by["gateway/ops/adminops"]) {
-			t.Errorf("desk.%s is built in %s; move it to a manage.Manager method that every entry point calls",
+			t.Errorf("desk.%s is built in %s; move it to an adminops.Manager method that every entry point calls",
 				command, strings.Join(in, " and "))
 		}
 	}
