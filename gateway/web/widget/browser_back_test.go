@@ -111,10 +111,14 @@ func TestBrowserBackToLoadedPanel(t *testing.T) {
 			c := newCachingComputer(t)
 			c.site.pages["/other"] = plainPage + `<script src="/widget.js" data-department="` + department + `"></script>`
 			c.Inject(noBroadcasts)
+			c.Inject(`addEventListener("message", (e) => window.heardNoChat ||= e.data?.type === "ended")`)
+
+			// Each page must have heard from its frame before it is left.
 			c.Navigate(c.site.url + "/other")
 			c.until(`button && (button.click(), true)`)
-			c.until(`!$("#start").hidden`)
+			c.until(`!$("#start").hidden && window.heardNoChat`)
 			c.start("/second")
+			c.until(`document.cookie !== ""`)
 
 			c.goBack("/other")
 			c.until(`$("#app").dataset.phase === "talking" && ` + chatShown)
