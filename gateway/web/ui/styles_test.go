@@ -129,7 +129,9 @@ func TestStylesAreUsed(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, file := range files {
-			users.WriteString(read(t, file))
+			if !strings.HasSuffix(file, ".test.ts") {
+				users.WriteString(read(t, file))
+			}
 		}
 	}
 
