@@ -233,7 +233,6 @@ func (s *Service) openHandover(r *http.Request, site, code string) (h handover, 
 		return h, "", false
 	}
 
-	plain = append(plain, make([]byte, binary.Size(h.Used))...) // a code from 0.14.0 lacks this field
 	_, err = binary.Decode(plain, binary.BigEndian, &h)
 	return h, hex.EncodeToString(sealed[:s.handovers.Overhead()/2]), err == nil
 }

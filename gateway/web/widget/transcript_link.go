@@ -32,16 +32,13 @@ func (l transcriptLink) replaced(chat *desk.Chat) bool {
 	return l.id != "" && l.id != chat.TranscriptLink
 }
 
-// sign returns the last element of the link's path. Without an ID, nodes of earlier releases accept it too.
+// sign returns the last element of the link's path.
 func (l transcriptLink) sign(key web.SigningKey) string {
-	fields := []string{strconv.FormatUint(l.chat, 10), l.fingerprint, l.locale}
-	if l.id != "" {
-		fields = append(fields, l.id)
-	}
-	return key.Sign(transcriptPurpose, l.until, fields...)
+	return key.Sign(transcriptPurpose, l.until, strconv.FormatUint(l.chat, 10), l.fingerprint, l.locale, l.id)
 }
 
-// parseTranscriptLink reverses sign.
+// parseTranscriptLink reverses sign. It also accepts a link without an ID, which patrons may have been
+// emailed in the week before the upgrade.
 func parseTranscriptLink(key web.SigningKey, token string) (transcriptLink, bool) {
 	until, fields, ok := key.Verify(transcriptPurpose, token, 4)
 	if !ok {

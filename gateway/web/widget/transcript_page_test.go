@@ -99,25 +99,18 @@ func TestReplacedAddressEndsTranscriptLink(t *testing.T) {
 	}
 }
 
-// Until level 17, links have the format of 0.15.0, whose nodes must accept them. Such links are never replaced.
+// Links that were emailed before level 17 have no ID, and are never replaced.
 func TestTranscriptLinksOfLevel16KeepWorking(t *testing.T) {
-	h := newTestDesk(t, options{level: 16})
-	chat, token, n := h.openIn("en", "Secret words")
-	h.call(post, "/api/v1/chats/"+chat+"/contact", token, obj{"email": "mia@gmial.com"})
-	h.as("ana", &desk.ClaimChat{Chat: n})
+	h := newTestDesk(t, options{})
+	chat, token, _ := h.openIn("en", "Secret words")
 	first := h.mailTranscriptTo(chat, token, "mia@gmial.com")
-	second := h.mailTranscriptTo(chat, token, "mia@gmail.com")
-	h.assertLinks(map[string]bool{first: true, second: true})
-	if _, _, ok := h.services[0].cfg.Links.Verify(transcriptPurpose, strings.TrimPrefix(first, transcriptPath), 3); !ok {
-		t.Errorf("%s does not have three fields", first)
-	}
 
-	if err := h.asNode(&desk.RaiseLevel{Level: 17}); err != nil {
-		t.Fatal(err)
-	}
-	h.as("ana", &desk.SetContact{Chat: n, Email: "okafor@uni.example"})
-	third := h.mailTranscriptTo(chat, token, "home@example.org")
-	h.assertLinks(map[string]bool{first: true, second: true, third: true})
+	key := h.services[0].cfg.Links
+	link, _ := parseTranscriptLink(key, strings.TrimPrefix(first, transcriptPath))
+	withoutID := transcriptPath + key.Sign(transcriptPurpose, link.until, chat, link.fingerprint, link.locale)
+
+	second := h.mailTranscriptTo(chat, token, "mia@gmail.com")
+	h.assertLinks(map[string]bool{withoutID: true, first: false, second: true})
 }
 
 func TestTranscriptPageOffersStaffFiles(t *testing.T) {

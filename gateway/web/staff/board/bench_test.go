@@ -378,7 +378,7 @@ func (d *durableStore) page(address, name string) *websocket.Conn {
 
 	d.Cleanup(func() { _ = conn.CloseNow() })
 	conn.SetReadLimit(16 << 20)
-	hello, err := json.Marshal(map[string]any{"type": "hello", "page": "page-of-" + name, "show": "online", "account": name, "holds": true})
+	hello, err := json.Marshal(map[string]any{"type": "hello", "page": "page-of-" + name, "show": "online", "account": name})
 	if err == nil {
 		err = conn.Write(d.Context(), websocket.MessageText, hello)
 	}

@@ -371,9 +371,6 @@ func TestBrowserUnfinishedNoteStaysWithItsChat(t *testing.T) {
 
 	s.Open("/sign-out/chats")
 	s.WaitFor(`$("#unsent-list").textContent.includes("Note: Was rude")`)
-	if state := s.Text(`sessionStorage.getItem("refdesk:board:state")`); strings.Contains(state, "Was rude") {
-		t.Errorf("the note is in the state from which an older page fills its reply box: %s", state)
-	}
 
 	s.Run(`window.confirm = (text) => (window.asked = text, false), $("#hand-over-form").requestSubmit()`)
 	s.WaitFor(`window.asked?.includes("unsent text in chat 1")`)

@@ -99,19 +99,3 @@ func TestBrowserChatBesideATicket(t *testing.T) {
 	s.Click("#pane-back")
 	s.WaitFor(`!$("#pane").offsetWidth && $("main").getBoundingClientRect().width > Number(sessionStorage.getItem("width"))`)
 }
-
-// During a rolling upgrade or after a rollback, a tab's next page may be from 0.7.0. Its dock does not
-// start unless it can iterate over each of these lists.
-func TestSavedDockStateSuitsEarlierRelease(t *testing.T) {
-	s := stafftest.NewScreen(t, stafftest.NewLive(t))
-	s.SignIn("ana")
-	s.Open("/tickets")
-	s.Open("/devices")
-
-	const state = `JSON.parse(sessionStorage.getItem("refdesk:board:state"))`
-	s.WaitFor(state + ` !== null`)
-	missing := s.Text(`["unread", "texts", "unsent", "notices"].filter((name) => !Array.isArray(` + state + `[name])).join()`)
-	if missing != "" {
-		t.Errorf("the saved state lacks these lists: %s", missing)
-	}
-}

@@ -17,7 +17,6 @@ type clientFrame struct {
 	Page    string              `json:"page"`    // hello: the page's own id
 	Account string              `json:"account"` // hello: the account that the page names
 	Tickets uint64              `json:"tickets"` // hello: seq at which the page read its tickets; 0 if it shows none
-	Holds   bool                `json:"holds"`   // hello: the page accepts all frames, of which "held" is the newest
 	Recall  []uint64            `json:"recall"`  // hello: seqs of the notifications in the tab's bell that do not wait
 	Rows    int64               `json:"rows"`    // hello, older: read rows of each kind that the bell should list
 	Epoch   uint64              `json:"epoch"`   // hello

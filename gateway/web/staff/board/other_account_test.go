@@ -42,7 +42,6 @@ func TestHelloOfAnotherAccountIsRefused(t *testing.T) {
 
 	v.OpenBoard(cookie, stafftest.Object{"account": "tia", "show": "online"}).WaitFor("ready")
 	assertDuty(t, v, "tia", true)
-	v.OpenBoard(cookie, stafftest.Object{}).WaitFor("ready") // a page of an earlier release
 }
 
 func newTab(s *stafftest.Screen) *stafftest.Screen {

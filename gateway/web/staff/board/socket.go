@@ -37,9 +37,6 @@ const statusSignInAgain websocket.StatusCode = 4401
 // another. The page then leaves.
 var errOtherAccount = web.NewProblem(http.StatusForbidden, "other-account", "Another user has signed in to this browser.")
 
-// errOutdatedPage refuses a page of an earlier release, which would not understand all frames.
-var errOutdatedPage = web.NewProblem(http.StatusConflict, "outdated-page", "The desk was upgraded. Please reload this page.")
-
 // protocol describes the frames of the boards' sockets.
 var protocol = socket.Protocol[clientFrame]{
 	Name:     "refdesk.board.v1",
@@ -173,8 +170,6 @@ func (c *client) readHello(ctx context.Context) (clientFrame, error) {
 	case err != nil:
 	case f.Type != "hello" || !validID(f.Page):
 		err = web.BadRequest("The first frame must be hello, with the page's id.")
-	case !f.Holds:
-		err = errOutdatedPage
 	case f.Account != c.who.Account:
 		err = errOtherAccount
 	}

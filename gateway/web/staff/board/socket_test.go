@@ -377,16 +377,6 @@ func TestTwoPagesOfOneAccount(t *testing.T) {
 	})
 }
 
-func TestOutdatedPageIsRefused(t *testing.T) {
-	v := stafftest.NewLive(t)
-	page := v.OpenBoard(v.Session("ana"), stafftest.Object{"holds": false, "show": "online"})
-
-	page.WaitFor("error", stafftest.Has("code", "outdated-page"))
-	if got := v.SessionsOf("ana"); len(got) != 0 {
-		t.Errorf("got sessions %v, want none", got)
-	}
-}
-
 func TestChangesFollowTheFirstBoard(t *testing.T) {
 	v := stafftest.NewLive(t)
 	page := v.OpenBoard(v.Session("lena"), nil)

@@ -9,7 +9,6 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/web/staff/form"
-	"refdesk/gateway/web/staff/session"
 )
 
 // departmentVersion is what a department's form was based on. The form submits it in the field "seen".
@@ -38,12 +37,13 @@ func (v departmentVersion) String() string {
 	return v.fingerprint + "." + base64.RawURLEncoding.EncodeToString([]byte(strings.Join(v.tags, "\n")))
 }
 
-// parseDepartmentVersion reverses String. ok is false if seen has no valid list of tags.
-func parseDepartmentVersion(seen string) (_ departmentVersion, ok bool) {
-	fingerprint, encoded, found := strings.Cut(seen, ".")
-	text, err := base64.RawURLEncoding.DecodeString(encoded)
+// parseDepartmentVersion reverses String. A malformed list of tags differs from the stored one, and so
+// counts as a conflict.
+func parseDepartmentVersion(seen string) departmentVersion {
+	fingerprint, encoded, _ := strings.Cut(seen, ".")
+	text, _ := base64.RawURLEncoding.DecodeString(encoded)
 	tags := strings.FieldsFunc(string(text), func(r rune) bool { return r == '\n' })
-	return departmentVersion{fingerprint, tags}, found && err == nil
+	return departmentVersion{fingerprint, tags}
 }
 
 // rebase bases a submitted form on the stored department, with the tags that were renamed since it was
@@ -63,11 +63,8 @@ func (data *departmentData) rebase(rd desk.Reader, seen string) (conflicts bool,
 	if seen == "" {
 		return false, nil
 	}
-	version, ok := parseDepartmentVersion(seen)
-	if !ok {
-		return false, session.OutdatedForm("seen")
-	}
 
+	version := parseDepartmentVersion(seen)
 	dept.Tags, conflicts = version.rebaseTags(dept.Tags, stored)
 	data.Tags = strings.Join(dept.Tags, "\n")
 	return conflicts || version.fingerprint != departmentFingerprint(rd, dept.ID), nil

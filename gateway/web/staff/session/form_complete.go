@@ -21,15 +21,15 @@ func RequireFields(fields Fields, h Handler) Handler {
 	return func(w http.ResponseWriter, r *http.Request, who *Identity) error {
 		for _, name := range fields(r, who) {
 			if !r.PostForm.Has(name) {
-				return OutdatedForm(name)
+				return outdatedForm(name)
 			}
 		}
 		return h(w, r, who)
 	}
 }
 
-// OutdatedForm returns the refusal of a form whose field shows that its page is from an earlier release.
-func OutdatedForm(field string) error {
+// outdatedForm returns the refusal of a form that lacks a field.
+func outdatedForm(field string) error {
 	p := web.NewProblem(http.StatusConflict, codeOutdatedForm,
 		"Nothing was changed, because the page was opened before the desk was upgraded. Go back, reload it, and make your changes again.")
 	p.Field = field

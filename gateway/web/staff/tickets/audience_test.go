@@ -17,11 +17,11 @@ func TestReplyForColleaguesAsksFirst(t *testing.T) {
 	ticket := []string{"subject", "Fees", "department", "reference", "email", "mia@example.org"}
 
 	for _, tc := range []struct {
-		page, action string
-		fields       []string
+		action string
+		fields []string
 	}{
-		{"/tickets/1", "/tickets/1/reply", []string{"text", text}},
-		{"/tickets/new", "/tickets/new", append([]string{"answer", text}, ticket...)},
+		{"/tickets/1/reply", []string{"text", text}},
+		{"/tickets/new", append([]string{"answer", text}, ticket...)},
 	} {
 		t.Run(tc.action, func(t *testing.T) {
 			l := stafftest.NewLibrary(t)
@@ -49,10 +49,10 @@ func TestReplyForColleaguesAsksFirst(t *testing.T) {
 				return page
 			}
 
-			asked := post(0, "anyway", ana.Get(tc.page).Value("anyway"))
+			asked := post(0)
 			asked.AssertContains(t, http.StatusUnprocessableEntity, "is “@ben?” for a colleague?", "The fee is 5.", "Send it anyway")
-			post(1, "anyway", "1", "anyway", "0")
-			post(1).AssertContains(t, http.StatusUnprocessableEntity, "Send it anyway") // omitting the field skips nothing
+			post(1, "anyway", "1")
+			post(1, "anyway", "0").AssertContains(t, http.StatusUnprocessableEntity, "Send it anyway")
 		})
 	}
 }

@@ -118,8 +118,8 @@ func (p *Pages) Forward(w http.ResponseWriter, r *http.Request, who *session.Ide
 	return p.RedirectWithSuccess(w, r, afterSend(returnURL(r, n)), "Your forward is "+status+". The patron won’t see it.")
 }
 
-// startsForward reports whether a reply goes only to newly typed addresses. Forms without the
-// "forwards" field still send such a reply as an aside.
+// startsForward reports whether a reply goes only to newly typed addresses. The form of a ticket that
+// can't be forwarded lacks the "forwards" field, and sends such a reply as an aside.
 func startsForward(r *http.Request, typed replyForm) bool {
 	return r.PostFormValue("forwards") != "" && len(r.PostForm["to"]) == 0 && typed.Also != ""
 }

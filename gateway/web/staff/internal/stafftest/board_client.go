@@ -56,7 +56,7 @@ func (v *Live) OpenBoard(token string, hello Object) *BoardClient {
 	conn.SetReadLimit(1 << 20)
 	b := &BoardClient{T: v.T, Conn: conn}
 	v.T.Cleanup(func() { _ = conn.CloseNow() })
-	frame := Object{"type": "hello", "page": "page-0123456789", "account": v.accountOf(token), "holds": true}
+	frame := Object{"type": "hello", "page": "page-0123456789", "account": v.accountOf(token)}
 	maps.Copy(frame, hello)
 
 	b.Send(frame)

@@ -51,7 +51,7 @@ function boardPage(): Overview {
       lists.take(b);
       side.take(b);
       shift.take(b);
-      const waiting = b.total?.waiting ?? b.waiting.length;
+      const waiting = b.total.waiting;
       setText($("dock-waiting"), waiting ? `${waiting} waiting` : "");
       $("handover").hidden = !b.mine.some((r) => r.owner === b.me.name);
     },

@@ -49,20 +49,19 @@ export interface Overview {
   focus(chat: number): void;
 }
 
-/** What a page hands to the next one of its tab. */
+/** What a page hands to the next one of its tab. It has the only copy of unsent text, so a missing optional field must not stop it from loading. */
 interface State {
   epoch: number;
   after: number;
   unread: [chat: number, lines: number][];
   read?: [chat: number, seq: number][];
-  newest?: [chat: number, seq: number][]; // a page of an earlier release doesn't say
+  newest?: [chat: number, seq: number][];
   texts: [chat: number, text: string][];
   lostFiles?: [chat: number, names: string[]][];
   tickets?: [chat: number, typed: Values][];
-  unsent: [chat: number, id: string, input: string, field?: FieldName | undefined][]; // input is complete, so an older page can send it
+  unsent: [chat: number, id: string, input: string, field?: FieldName | undefined][]; // input is what the console receives
   bell?: SavedNotices;
   held?: SavedHeld;
-  notices: []; // a page of 0.7.0 fails to start without it
 }
 
 /** What a chat's row adds to its ring. The dock may have room for the beginning of the text only. */
@@ -614,7 +613,7 @@ export class Dock {
   }
 
   private taken(b: Board): void {
-    const counts = { "waiting-chats": b.total?.waiting ?? b.waiting.length, "unread-tickets": b.tickets, "missed-chats": b.missed };
+    const counts = { "waiting-chats": b.total.waiting, "unread-tickets": b.tickets, "missed-chats": b.missed };
     for (const [id, n] of Object.entries(counts)) {
       const count = document.getElementById(id); // trainees have none
       if (count) setText(count, n ? String(n) : "");
@@ -811,10 +810,9 @@ export class Dock {
       unsent: all.flatMap((c) => c.drafts.filter((d) => !d.file).map((d): State["unsent"][number] => [c.number, d.id, consoleInput(d), d.field])),
       bell: this.notices.save(),
       held: this.heldTexts.save(),
-      notices: [],
     };
     kept.write("state", JSON.stringify(state));
-    kept.write("notes", JSON.stringify(this.unfinishedNotes())); // a page of 0.12.0 puts texts into Reply, and overwrites the state
+    kept.write("notes", JSON.stringify(this.unfinishedNotes()));
   }
 
   private restore(): void {

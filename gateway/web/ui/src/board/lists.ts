@@ -147,7 +147,7 @@ class List {
 
   take(b: Board): void {
     this.rows = b[this.name];
-    const total = Math.max(this.rows.length, this.name === "offered" || this.name === "mine" ? 0 : (b.total?.[this.name] ?? 0));
+    const total = Math.max(this.rows.length, this.name === "offered" || this.name === "mine" ? 0 : b.total[this.name]);
     setText(this.part.querySelector<HTMLElement>(".total")!, total ? String(total) : "");
     const more = this.part.querySelector<HTMLElement>(".more")!;
     more.hidden = total === this.rows.length;

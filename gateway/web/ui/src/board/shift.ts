@@ -44,7 +44,7 @@ export class ShiftSummary {
     setText($("shift-status"), closedStatus(b.me) || (headings[b.me.duty] ?? "You are offline"));
     setText($("start"), b.mine.length > 0 ? "Go online" : "Start shift"); // with chats, the dock offers End shift
     const gone: number[] = b.mine.filter((row) => row.gone).map((row) => row.chat);
-    const wanted = JSON.stringify([b.urgent, b.missed, b.tickets, b.me.shifts, b.total?.to_tag, b.to_tag, gone]);
+    const wanted = JSON.stringify([b.urgent, b.missed, b.tickets, b.me.shifts, b.total.to_tag, b.to_tag, gone]);
     if (wanted !== this.wanted) this.shown = ""; // an undo may restore the old values before the next refresh
     this.wanted = wanted;
   }

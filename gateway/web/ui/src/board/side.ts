@@ -35,7 +35,7 @@ export class Side {
   private colleagues(b: Board): void {
     const rank = ["on", "busy", "away", "off", "off-shift", "gone"];
     const sorted = b.colleagues.toSorted((x, y) => rank.indexOf(x.duty) - rank.indexOf(y.duty) || x.name.localeCompare(y.name));
-    const away = (b.total?.colleagues ?? 0) - sorted.length;
+    const away = b.total.colleagues - sorted.length;
     $("colleagues-more").hidden = away <= 0;
     setText($("colleagues-more"), away > 0 ? `${away} more are offline.` : "");
     const made = JSON.stringify([sorted, away]);

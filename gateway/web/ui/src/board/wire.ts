@@ -54,8 +54,8 @@ export interface Facts {
   urgent: number;
   /** Tickets in which something unread awaits who looks. */
   tickets: number;
-  /** How long the lists are of which the board may show a part. Nodes of an earlier release don't say. */
-  total?: { waiting: number; others: number; to_tag: number; colleagues: number };
+  /** How long the lists are of which the board may show a part. */
+  total: { waiting: number; others: number; to_tag: number; colleagues: number };
 }
 
 export interface BoardLists {
@@ -232,7 +232,7 @@ export type Wish =
 
 export type Up =
   | Wish
-  | { type: "hello"; page: string; account: string; epoch: number; after: number; show: Show; changes: true; answers: true; bell: true; holds: true; recall: number[]; rows: number; tickets?: number }
+  | { type: "hello"; page: string; account: string; epoch: number; after: number; show: Show; holds: true; recall: number[]; rows: number; tickets?: number }
   | { type: "show"; show: Show }
   | { type: "open"; chat: number; after: number }
   | { type: "shut"; chat: number }

@@ -51,10 +51,8 @@ export function showNotices(d: Department): void {
     holiday.lang = contentLang();
   }
 
-  // A node of an earlier release sends only the joined notice.
-  const message: string | undefined = d.message ?? (d.outage ? "" : d.notice);
-  show("notice", message);
-  if (d.state !== "closed" && !d.unattended) show("waiting-greeting", message);
+  show("notice", d.message);
+  if (d.state !== "closed" && !d.unattended) show("waiting-greeting", d.message);
 }
 
 /** Reads the notices from a node. If that fails, they stay as they are. */

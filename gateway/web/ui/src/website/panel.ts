@@ -232,7 +232,7 @@ export function attach(me: Button, pressed: boolean): void {
   };
 
   frame.addEventListener("load", () => {
-    greet(); // chat pages of earlier releases don't ask for it
+    greet(); // only a chat page answers, which ends the silence
     reloadAfter(answerMs);
     clearTimeout(silence);
     silence = window.setTimeout((): void => me.layer.classList.add("silent"), answerMs);
