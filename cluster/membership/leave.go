@@ -114,8 +114,9 @@ func (m *Members) WaitRemoved(ctx context.Context, id string) error {
 	}
 }
 
-// CatchUp waits until a joining node has nearly the whole log. It calls progress with the applied
-// index and the highest known index, which is 0 until a peer's ping arrives.
+// CatchUp waits until a joining node has nearly the whole log, and a Raft configuration that includes
+// it. It calls progress with the applied index and the highest known index, which is 0 until a peer's
+// ping arrives.
 func (m *Members) CatchUp(ctx context.Context, progress func(applied, last uint64)) error {
 	for {
 		s := m.ownStatus()
@@ -137,7 +138,9 @@ func (m *Members) CatchUp(ctx context.Context, progress func(applied, last uint6
 		progress(s.applied, target)
 		// Until it has a level, the node can't tell whether it is able to replay the log.
 		caughtUp := m.node.Level() >= desk.Floor && s.applied+maxPromotionLag/8 >= last
-		if leader != "" && caughtUp && slices.Contains(m.node.Members(), m.cfg.ID) {
+		// Raft adopts a snapshot's configuration only after its records have been installed.
+		_, isMember := m.node.Servers()[m.cfg.ID]
+		if leader != "" && caughtUp && isMember {
 			return nil
 		}
 		if m.life.HasFailed() {
