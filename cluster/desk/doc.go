@@ -23,7 +23,7 @@
 // Nodes that have applied the same log must hold the same records, byte for byte; [CheckDigest]
 // stops a node that doesn't. Apply therefore uses no clock, no randomness, no goroutines and no
 // I/O. Its only time is the envelope's, and anything random or looked up elsewhere comes with the
-// command.
+// command. It does depend on Go's Unicode tables, whose version can differ between two builds.
 //
 // During an upgrade, nodes of two versions apply the same log. A change in what Apply does with an
 // existing command must therefore wait for a higher feature level ([Level]), which the desk reaches

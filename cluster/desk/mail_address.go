@@ -88,8 +88,8 @@ var noReplyPattern = regexp.MustCompile(
 	`(?i)^(([^@]*[-+_.])?(no[-_.]?reply|do[-_.]?not[-_.]?reply|ne[-_.]?pas[-_.]?repondre|no[-_.]?responder)|` +
 		`mailer-daemon|postmaster|bounces?)([-+_.].*|\d*)@`)
 
-// IsNoReplyAddress reports whether addr looks like a no-reply address. It is for front ends only: the
-// pattern may change, so Apply must not depend on it.
+// IsNoReplyAddress reports whether addr looks like a no-reply address. Apply depends on it through
+// Ticket.Identity, for example in a merge, so a change to the pattern needs a feature level.
 func IsNoReplyAddress(addr string) bool { return noReplyPattern.MatchString(addr) }
 
 // updateReplyTo updates the ticket's Reply-To suggestion from a later email by the requester.

@@ -20,7 +20,8 @@ var (
 )
 
 // CleanQuestion removes addresses, words with four or more digits, introductions and the given names
-// from a question. Apply does not use it, so it can change without a feature level.
+// from a question. Apply does not use it, so it can change without a feature level. That is not true
+// of what it shares with the masking rules, such as personalPattern, nameSet and splitWords.
 func CleanQuestion(text string, keepYears bool, names []string) string {
 	for _, mask := range []string{Card, Personal, Redacted} {
 		text = strings.ReplaceAll(text, mask, " ")
