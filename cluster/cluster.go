@@ -212,6 +212,7 @@ func (h host) Secure(ctx context.Context, hashes []string) error {
 	return h.c.Files.ReplicateAndPin(ctx, hashes)
 }
 func (h host) ClockOffset() time.Duration { return h.c.Members.ClockOffset() }
+func (h host) UnicodeDifference() string  { return h.c.Members.UnicodeDifference() }
 
 func (h host) LeaderTasks() []func(*consensus.Leadership) {
 	return append(h.c.Members.LeaderTasks(), h.c.continueErasures)

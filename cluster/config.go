@@ -12,6 +12,7 @@ import (
 	"net"
 	"slices"
 	"time"
+	"unicode"
 
 	"github.com/hashicorp/raft"
 	"github.com/hashicorp/raft-wal/types"
@@ -108,6 +109,7 @@ type Config struct {
 	// Test hooks. Zero values select the production behaviour.
 	purgeDelay   time.Duration // overrides the delays in erasure.go
 	levelsBehind uint64        // simulates an older release
+	unicode      string        // simulates a build with another Go release
 	tune         func(*raft.Config)
 	freeSpace    func(dir string) (int64, error)
 	joinTimeout  func() time.Duration
@@ -234,6 +236,7 @@ func (c *Config) membership(level uint64, beforeReady func() bool) membership.Co
 		SearchModel: c.SearchModel,
 		Version:     c.Version,
 		Hold:        c.Hold,
+		Unicode:     cmp.Or(c.unicode, unicode.Version),
 		BeforeReady: beforeReady,
 	}
 }

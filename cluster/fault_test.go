@@ -16,6 +16,7 @@ import (
 	"strings"
 	"testing"
 	"time"
+	"unicode"
 
 	"github.com/hashicorp/raft"
 
@@ -316,8 +317,45 @@ func open(t *testing.T, dir string) *store.Store {
 func TestDivergedNodeStops(t *testing.T) {
 	t.Parallel()
 	d := startDesk(t, 3, nil)
+	if err := d.diverge(d.other(d.leader())); !errors.Is(err, desk.ErrDiverged) || strings.Contains(err.Error(), "Unicode") {
+		t.Errorf("got %v, want ErrDiverged without a word about Unicode", err)
+	}
+
+	d.do(d.leader(), setting("the others", "go on"))
+	d.waitConverged()
+}
+
+func TestDivergedNodeNamesUnicodeVersions(t *testing.T) {
+	t.Parallel()
+	d := startDesk(t, 3, nil)
+	victim := d.other(d.leader())
+
+	// The difference alone stops no node.
+	d.kill(victim)
+	d.tune = func(c *Config) { c.unicode = "99.0.0" }
+	d.open(victim)
+	d.waitReady()
+
+	assertExplained := func(when string, err error) {
+		t.Helper()
+		want := "Unicode versions differ too (99.0.0 on this node, " + unicode.Version + " on n"
+		if !errors.Is(err, desk.ErrDiverged) || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: got %v, want ErrDiverged with %q", when, err, want)
+		}
+	}
+	assertExplained("while running", d.diverge(victim))
+
+	// After a restart, the failed check can be applied before any peer has announced its release.
+	restarted := d.open(victim)
+	delete(d.nodes, victim)
+	assertExplained("after a restart", restarted.Run(timeoutContext(t)))
+}
+
+// diverge changes a follower's records, has them compared, and returns the error with which it stops.
+func (d *testDesk) diverge(victim string) error {
+	t := d.t
+	t.Helper()
 	leader := d.leader()
-	victim := d.other(leader)
 	d.waitConverged()
 	c := d.nodes[victim]
 	delete(d.nodes, victim)
@@ -350,12 +388,7 @@ func TestDivergedNodeStops(t *testing.T) {
 	ctx, cancel := context.WithTimeout(context.Background(), stepTimeout)
 	defer cancel()
 
-	if err := c.Run(ctx); !errors.Is(err, desk.ErrDiverged) {
-		t.Errorf("Run: %v", err)
-	}
-
-	d.do(leader, setting("the others", "go on"))
-	d.waitConverged()
+	return c.Run(ctx)
 }
 
 func TestBadConfigurations(t *testing.T) {

@@ -31,12 +31,16 @@ import (
 	"refdesk/cluster/wire"
 )
 
-// Host is what a node needs from the packages above this one. Only Secure may block.
+// Host is what a node needs from the packages above this one. Only Secure and UnicodeDifference
+// may block.
 type Host interface {
 	// Secure replicates a command's files to a majority and pins them until it is committed.
 	Secure(ctx context.Context, hashes []string) error
 	// ClockOffset returns how far the median of the nodes' wall clocks is ahead of this node's.
 	ClockOffset() time.Duration
+	// UnicodeDifference describes how the other nodes' Unicode versions differ from this node's, or
+	// returns "". It is called when this node has diverged.
+	UnicodeDifference() string
 	// Applied is called for each event in log order, before subscribers are woken.
 	Applied(e desk.Event)
 	// Refused is called after the state machine rejected a command, whose data is then in the log

@@ -45,7 +45,7 @@ func (m *stateMachine) ApplyBatch(logs []*raft.Log) []any {
 	results := make([]result, len(logs))
 	events, err := m.apply(logs, done, results)
 	if errors.Is(err, desk.ErrDiverged) {
-		err = fmt.Errorf("%w; %s", err, raftlog.ReplaceAdvice)
+		err = m.explainDivergence(err)
 	}
 	if err != nil {
 		m.n.life.Fail(err)
@@ -61,6 +61,15 @@ func (m *stateMachine) ApplyBatch(logs []*raft.Log) []any {
 		m.n.proposals.answer(l.Extensions, results[i])
 	}
 	return out
+}
+
+// explainDivergence adds advice to a desk.ErrDiverged, and the likely cause if one is known.
+func (m *stateMachine) explainDivergence(err error) error {
+	if versions := m.n.host.UnicodeDifference(); versions != "" {
+		err = fmt.Errorf("%w, and the nodes' Unicode versions differ too (%s), which is the likely cause; "+
+			"build refdesk with the same Go release for all nodes", err, versions)
+	}
+	return fmt.Errorf("%w; %s", err, raftlog.ReplaceAdvice)
 }
 
 // apply applies the entries after done and fills in their results.

@@ -41,7 +41,7 @@ func (m *Members) ping() {
 func (m *Members) HandleHint(from string, h wire.Hint) bool {
 	m.tracker.markSeen(from, time.Now())
 	if h.Kind == releaseKind {
-		m.tracker.setRelease(from, h.Data, time.Now())
+		m.tracker.setRelease(from, h.Data)
 		return true
 	}
 	if h.Kind != pingKind {
@@ -86,7 +86,7 @@ func (s nodeStatus) append(b []byte) []byte {
 	return append(b, s.problem...)
 }
 
-// parseStatus parses a ping. Earlier releases send no problem text.
+// parseStatus parses a ping.
 func parseStatus(b []byte) (nodeStatus, bool) {
 	if len(b) < 32 {
 		return nodeStatus{}, false

@@ -53,6 +53,8 @@ type Config struct {
 	// Version is the release that this node runs, and Hold whether it keeps the feature level down.
 	Version string
 	Hold    bool
+	// Unicode is the version of Go's Unicode tables in this binary, on which desk.Apply depends.
+	Unicode string
 	// BeforeReady runs after the first NodeUp is applied and before Ready is closed. It returns
 	// false if the node is stopping.
 	BeforeReady func() bool
@@ -303,6 +305,7 @@ func (m *Members) List(ctx context.Context) ([]Member, error) {
 	leader, _ := m.node.Leader()
 	own := m.ownStatus()
 	furthest := own.applied
+	releases := m.tracker.announcedReleases()
 	out := make([]Member, 0, len(ids))
 
 	for _, id := range ids {
@@ -313,7 +316,7 @@ func (m *Members) List(ctx context.Context) ([]Member, error) {
 			x.Address = cmp.Or(x.Address, n.Address)
 		}
 
-		runs := m.tracker.releaseOf(id)
+		runs := releases[id]
 		s, silent, heard := m.tracker.statusOf(id, now)
 		switch {
 		case id == m.cfg.ID:

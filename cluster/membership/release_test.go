@@ -2,23 +2,34 @@
 
 package membership
 
-import (
-	"testing"
-	"time"
-)
+import "testing"
 
-func TestReleaseIsForgottenAfterRollback(t *testing.T) {
-	tracker := newPeerTracker()
-	now := time.Now()
-	tracker.markSeen("n1", now)
-	tracker.setRelease("n1", []byte(`{"version":"0.6.0","hold":true}`), now)
-	tracker.setRelease("n1", []byte(`{`), now)
-	if got := tracker.releaseOf("n1"); got.Version != "0.6.0" || !got.Hold {
-		t.Errorf("release = %+v, want 0.6.0 on hold", got)
-	}
+func TestUnicodeDifference(t *testing.T) {
+	const (
+		same    = `{"version":"0.17.0","hold":false,"unicode":"17.0.0"}`
+		newer   = `{"version":"0.17.0","hold":false,"unicode":"18.0.0"}`
+		unknown = `{"version":"0.16.0","hold":false}`
+		differs = "17.0.0 on this node, 18.0.0 on n1"
+	)
 
-	tracker.markSeen("n1", now.Add(2*silenceTimeout))
-	if got := tracker.releaseOf("n1"); got != (release{}) {
-		t.Errorf("release after pings without an announcement = %+v, want none", got)
+	for name, tc := range map[string]struct {
+		announced []string
+		want      string
+	}{
+		"no announcement":          {nil, ""},
+		"the same version":         {[]string{same}, ""},
+		"another version":          {[]string{newer}, differs},
+		"no version":               {[]string{unknown}, ""},
+		"a rollback":               {[]string{newer, unknown}, ""},
+		"a malformed announcement": {[]string{newer, `{`}, differs},
+	} {
+		tracker := newPeerTracker()
+		for _, data := range tc.announced {
+			tracker.setRelease("n1", []byte(data))
+		}
+
+		if got := describeUnicodeDifference("17.0.0", tracker.announcedReleases()); got != tc.want {
+			t.Errorf("%s: got %q, want %q", name, got, tc.want)
+		}
 	}
 }
