@@ -3,12 +3,18 @@
 package imports_test
 
 import (
+	"context"
+	"log/slog"
 	"net/http"
 	"strings"
+	"sync"
 	"testing"
 
+	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/gateway/format/sheet"
+	"refdesk/gateway/ops/importer"
 	"refdesk/gateway/web/staff"
 	"refdesk/gateway/web/staff/internal/stafftest"
 	"refdesk/gateway/web/staff/session"
@@ -53,6 +59,36 @@ func TestImportPreviewFollowsEncoding(t *testing.T) {
 		if got := page.Text(); !strings.Contains(got, "Jurić") || strings.Contains(got, "Juriæ") {
 			t.Errorf("%s: got %s, want only Jurić", tc.path, got)
 		}
+	}
+}
+
+func TestChatImportStoresPresetOrChosenEncoding(t *testing.T) {
+	for chosen, want := range map[string]string{"": "Juriæ", "windows-1250": "Jurić"} {
+		t.Run(want, func(t *testing.T) {
+			files := new(desktest.Blobs)
+			l := stafftest.NewLibrary(t, func(_ *session.Config, deps *staff.Deps) { deps.Admin.Files = files })
+			ctx, stop := context.WithCancel(t.Context())
+			var worker sync.WaitGroup
+			worker.Go(func() { _ = importer.NewWorker(l.Store, files, "n0", slog.New(slog.DiscardHandler)).Run(ctx) })
+			defer worker.Wait()
+			defer stop()
+
+			rosa := l.As("rosa")
+			opened := l.Store.Now().Std().AddDate(0, 0, -1).Format("2006-01-02 15:04")
+			preview := rosa.Upload("/import/chats", "", "chats.csv", "Date,Name,Email,Question\n"+opened+",Juri\xe6,petra@patron.test,Fees?\n").Location()
+			rosa.PostAndFollow(preview, "kind", "chats", sheet.EncodingKey, chosen).AssertContains(t, http.StatusOK, want)
+			rosa.PostAndFollow(preview, "do", "import", "kind", "chats", sheet.EncodingKey, chosen)
+			testenv.Eventually(t, "the import is done", func() bool {
+				return strings.Contains(rosa.Get("/import/chats").Text(), "chats.csv was imported: 1 chat")
+			})
+
+			l.Read(func(rd desk.Reader) error {
+				if got := rd.ChatsByEmail("petra@patron.test", 5); len(got) != 1 || got[0].Name != want {
+					t.Errorf("got %+v, want one chat by %s", got, want)
+				}
+				return nil
+			})
+		})
 	}
 }
 
