@@ -196,7 +196,7 @@ func readTicketForm(inv *invocation, v formValues) string {
 
 	inv.args = strings.Join(append(out, v.line(varText)), " ")
 	inv.answer = strings.TrimSpace(v.text(varAnswer))
-	inv.checkAnswer = v.first(audience.Field) != "" && !v.checked(audience.Field)
+	inv.checkAnswer = !v.checked(audience.Field)
 	inv.status = desk.TicketState(v.first(varStatus))
 	inv.assignTo = desk.InitialAssignee(v.first(varAssignTo))
 	return ""

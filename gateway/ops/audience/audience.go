@@ -15,8 +15,7 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// Field is the checkbox that sends a form's reply anyway. Forms submit "0" if it is not ticked. A
-// submission without the field comes from a script, which cannot be asked, and is not checked.
+// Field is the checkbox that sends a form's reply anyway.
 const Field = "anyway"
 
 // maxPassage limits the length of the passage that is shown to the author.
