@@ -174,7 +174,7 @@ func deptLifecycle(ctx context.Context, in *invocation, id string) error {
 
 func deptList(ctx context.Context, in *invocation) error {
 	asJSON := in.jsonFlag()
-	if err := in.parse(); err != nil {
+	if _, err := in.arguments(0, unexpectedArg); err != nil {
 		return err
 	}
 

@@ -35,21 +35,9 @@ type firstSteps struct {
 
 const emailStep = "Add your email address on the Staff page. Without it, the desk can't email you when a backup or anything else fails."
 
-// print writes the instructions. Scripts parse the form that is printed without --access.
+// print writes the instructions.
 func (s firstSteps) print(w io.Writer) {
 	fmt.Fprintf(w, "Desk created. Its configuration is in %s.\n\n", s.file)
-	if s.access == "" {
-		fmt.Fprintf(w, "Start it with\n\n  %s\n\n", startCommand(s.file))
-		fmt.Fprintf(w, "then open this one-time link to set the password for %s and see the setup checklist:\n\n  %s\n",
-			s.admin, s.link)
-		if !s.hasEmail {
-			fmt.Fprintf(w, "\n%s\n", emailStep)
-		}
-		if u, err := url.Parse(s.link); err == nil {
-			fmt.Fprintf(w, "\nYou can return to the checklist at\n\n  %s\n", u.Scheme+"://"+u.Host+"/setup")
-		}
-		return
-	}
 
 	var steps []string
 	switch s.access {
@@ -58,7 +46,7 @@ func (s firstSteps) print(w io.Writer) {
 	case setup.Proxy:
 		steps = append(steps, s.dnsStep(), s.proxyStep())
 	}
-	if s.access != setup.Local && s.xmpp.port != 0 {
+	if isPublic := s.access == setup.Direct || s.access == setup.Proxy; isPublic && s.xmpp.port != 0 {
 		steps = append(steps, s.xmppStep())
 	}
 

@@ -86,5 +86,24 @@ func TestCommandsAfterInitFindItsDirectory(t *testing.T) {
 	assertOutput(1, "log.level", "serve", "my desk")
 	assertOutput(1, "log.level", "serve", "my desk/refdesk.toml")
 	assertOutput(1, "log.level", "check", "my desk")
-	assertOutput(1, "other.toml", "serve", "-c", "other.toml", "my desk")
+	assertOutput(2, "not both", "serve", "-c", "other.toml", "my desk")
+	assertOutput(2, "not both", "serve", "my desk", "--dir", "my desk")
+
+	// The desk in the current directory does not stand in for the one that was named.
+	t.Chdir("my desk")
+	assertOutput(2, `no desk found in "other desk"`, "serve", "other desk")
+}
+
+func TestStrayArgumentsAreUsageErrors(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for _, line := range []string{
+		"serve desk stray", "dept list stray", "staff list stray", "staff conflicts stray", "recover stray --force", "version stray",
+		"mail parse stray",
+	} {
+		var out bytes.Buffer
+		code := run(t.Context(), strings.Fields(line), &out, &out)
+		if want := `unexpected argument "stray"`; code != 2 || !strings.Contains(out.String(), want) {
+			t.Errorf("%s: got exit %d and %.200q, want 2 and %q", line, code, out.String(), want)
+		}
+	}
 }

@@ -10,7 +10,7 @@ import (
 	"refdesk/cmd/internal/ctl"
 )
 
-// errAlreadyExists ends a command successfully. Scripts look for its text in the output.
+// errAlreadyExists ends a command successfully. The manual quotes its text.
 var errAlreadyExists = errors.New("already exists; nothing changed")
 
 func alreadyExists(name string) error { return fmt.Errorf("%s %w", name, errAlreadyExists) }

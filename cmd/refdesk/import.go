@@ -140,7 +140,7 @@ func (c importCommand) run(ctx context.Context, in *invocation) error {
 		fmt.Fprintln(in.stderr, r.Access)
 	}
 
-	fmt.Fprint(in.stdout, releasedCountLabels.Replace(r.Summary))
+	fmt.Fprint(in.stdout, r.Summary)
 	switch {
 	case a.Try:
 		fmt.Fprint(in.stdout, " Nothing has been changed yet.")
@@ -247,12 +247,3 @@ func (in *invocation) printReport(f fileFlags, r sheet.Report) {
 		in.printDoubts(f, r)
 	}
 }
-
-// releasedCountLabels keeps the labels that releases print after an import's counts, because
-// scheduled imports parse them.
-var releasedCountLabels = strings.NewReplacer(
-	" unchanged", " as they were",
-	" removed.", " gone.",
-	" skipped.", " left out.",
-	" existing.", " known already.",
-)

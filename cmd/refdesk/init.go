@@ -105,9 +105,7 @@ func runInit(ctx context.Context, in *invocation) error {
 	if c, err := config.Load(file); err == nil {
 		steps.usesACME = c.TLS.ACME.Email != ""
 		steps.listen = c.HTTP.Listen
-		if prompt != nil { // the output for scripts has no XMPP step
-			steps.xmpp = newXMPPAccess(c, setsKey(o.Set, "tls.cert"))
-		}
+		steps.xmpp = newXMPPAccess(c, setsKey(o.Set, "tls.cert"))
 	}
 	if u, err := url.Parse(o.URL); err == nil {
 		steps.host = u.Hostname()

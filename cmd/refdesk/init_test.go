@@ -163,7 +163,7 @@ func TestInitQuestionsEnd(t *testing.T) {
 	}
 }
 
-// With a flag for it, nothing is asked, and scripts read the same words as without one.
+// With a flag for it, nothing is asked.
 func TestInitAccess(t *testing.T) {
 	dir := t.TempDir()
 	for line, want := range map[string]string{
@@ -259,7 +259,7 @@ func TestFirstSteps(t *testing.T) {
 		}, []string{
 			"2. Set up the reverse proxy", "to port 8080 of this machine.", "Allow only 192.0.2.10", "3. Start",
 		}},
-		{func(*firstSteps) {}, []string{"/link/x\n\nAdd your email address", "/setup\n"}},
+		{func(*firstSteps) {}, []string{"1. Start", "2. Open", "/link/x\n\n3. Add your email address", "/setup\n"}},
 		{func(s *firstSteps) { s.access, s.link = setup.Local, "http://staff.localhost:8080/link/x" }, []string{"1. Start", "2. Open", "ssh -L 8080:127.0.0.1:8080"}},
 	} {
 		s := s

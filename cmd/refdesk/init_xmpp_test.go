@@ -235,13 +235,13 @@ func TestXMPPStep(t *testing.T) {
 	}
 }
 
-func TestInitWithFlagsPrintsNoXMPPStep(t *testing.T) {
+func TestInitWithFlagsPrintsXMPPStep(t *testing.T) {
 	args := []string{"init", t.TempDir(), "--access", "proxy", "--url", "https://desk.example", "--xmpp", ":5222"}
 	var out, errs bytes.Buffer
 	if code := run(t.Context(), args, &out, &errs); code != 0 {
 		t.Fatalf("exit %d, %s", code, &errs)
 	}
-	if got := out.String(); !strings.Contains(got, "3. Start the desk") {
-		t.Errorf("got %s, want the start as step 3", got)
+	if got := out.String(); !strings.Contains(got, "3. Open port 5222") {
+		t.Errorf("got %s, want the XMPP port as step 3", got)
 	}
 }

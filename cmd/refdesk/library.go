@@ -187,7 +187,7 @@ func libraryList(ctx context.Context, in *invocation) error {
 		return nil
 	}
 
-	w := in.table("ID\tNAME\tDEPARTMENTS\tBACKUPS RING\tCARD CONFIRMED") // scripts rely on these column names
+	w := in.table("ID\tNAME\tDEPARTMENTS\tFALLBACK RINGS\tPROFILE CONFIRMED")
 	for _, l := range all {
 		if l.RemovedAt != 0 {
 			fmt.Fprintf(in.stderr, "%s (%s) was removed on %s\n", l.Name, l.ID, l.RemovedAt.Std().Local().Format(time.DateOnly))

@@ -21,11 +21,8 @@ import (
 )
 
 func mailParse(_ context.Context, in *invocation) error {
-	if err := in.parse(); err != nil {
+	if _, err := in.arguments(0, unexpectedArg+"; the message is read from standard input"); err != nil {
 		return err
-	}
-	if len(in.args) > 0 {
-		return usagef("unexpected argument %q; the message is read from standard input", in.args[0])
 	}
 	return offline.ParseMail(os.Stdin, in.stdout)
 }
@@ -251,7 +248,7 @@ func mailSignIn(ctx context.Context, in *invocation) error {
 		return err
 	}
 
-	// Scripts expect a device code, and cannot paste a URL.
+	// A script cannot paste a URL, so it gets a device code.
 	args := adminapi.MailSignInArgs{ID: id, DeviceCode: *device, CanPaste: *browser || in.prompter() != nil}
 	var code desk.MailDeviceCode
 	if err := in.call(ctx, "mail code", args, &code); err != nil {

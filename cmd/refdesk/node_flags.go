@@ -96,21 +96,22 @@ func (in *invocation) argumentsWithDir(limit int) ([]string, error) {
 	return append(args, *dir), nil
 }
 
-// parseWithOptionalDir is like parse, but lets an argument select the node, by its directory or its
-// configuration file, unless a flag does. Other arguments are ignored, because scripts may pass them.
+// parseWithOptionalDir parses a command line whose optional argument selects the node instead of a
+// flag, by its directory or its configuration file.
 func (in *invocation) parseWithOptionalDir() error {
-	if err := in.parse(); err != nil {
+	args, err := in.arguments(1, unexpectedArg)
+	if err != nil || len(args) == 0 {
 		return err
 	}
-	if len(in.args) == 0 || in.given("dir") || in.given("c") {
-		return nil
-	}
 
-	switch path := in.args[0]; {
+	switch path := args[0]; {
+	case in.given("dir") || in.given("c"):
+		return usagef(unexpectedArg+"; select the node with an argument or with a flag, not both", path)
 	case strings.HasSuffix(path, ".toml"):
 		return in.flags.Set("c", path)
 	case setup.HasDesk(path):
 		return in.flags.Set("dir", path)
+	default:
+		return usagef("no desk found in %q", path)
 	}
-	return nil
 }

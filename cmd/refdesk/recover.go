@@ -14,7 +14,7 @@ import (
 
 func runRecover(_ context.Context, in *invocation) error {
 	force := in.flags.Bool("force", false, "make the change; without it, recover only shows what would be lost")
-	if err := in.parse(); err != nil {
+	if _, err := in.arguments(0, unexpectedArg); err != nil {
 		return err
 	}
 

@@ -21,8 +21,7 @@ func runReload(ctx context.Context, in *invocation) error {
 
 	var r adminapi.Reloaded
 	err := in.call(ctx, "reload", nil, &r)
-	if errors.Is(err, ctl.ErrNotRunning) || ctl.Code(err) == ctl.UnknownCommand {
-		// The node uses another data directory, or is an older release without this command.
+	if errors.Is(err, ctl.ErrNotRunning) { // the node may use another data directory
 		return reloadBySignal(in.configFile, err)
 	}
 	if err != nil {

@@ -145,7 +145,7 @@ func rotaImport(ctx context.Context, in *invocation) error {
 		return err
 	}
 
-	fmt.Fprintf(in.stdout, "%s: %d new, %d gone, %d as they were.",
+	fmt.Fprintf(in.stdout, "%s: %d new, %d removed, %d unchanged.",
 		current.Department.Name, len(added), len(removed), len(parsed.Shifts)-len(added))
 	if parsed.Stays != "" {
 		fmt.Fprint(in.stdout, " ", parsed.Stays)

@@ -58,7 +58,7 @@ func installSearchModel(ctx context.Context, in *invocation, from string) error 
 // reloadSearchModel tells a running node about the change, and prints message.
 func reloadSearchModel(ctx context.Context, in *invocation, message string) error {
 	err := in.do(ctx, "search model", nil, message)
-	if errors.Is(err, ctl.ErrNotRunning) || ctl.Code(err) == ctl.UnknownCommand {
+	if errors.Is(err, ctl.ErrNotRunning) {
 		fmt.Fprintln(in.stdout, message, "The change takes effect when the node next starts.")
 		return nil
 	}

@@ -5,7 +5,6 @@ package main
 import (
 	"bytes"
 	"context"
-	"log/slog"
 	"net"
 	"os"
 	"os/signal"
@@ -15,7 +14,6 @@ import (
 	"testing"
 
 	"refdesk/cluster/lib/testenv"
-	"refdesk/cmd/internal/ctl"
 )
 
 func TestNotifyServing(t *testing.T) {
@@ -46,29 +44,17 @@ func TestNotifyServing(t *testing.T) {
 	}
 }
 
-// A service whose node still runs an earlier program reads its file at a signal, unless the file
+// A service whose node uses another data directory reads its file at a signal, unless the file
 // has a mistake.
 func TestReloadFallsBackToSignal(t *testing.T) {
 	dir := t.TempDir()
-	s, err := ctl.Listen(dir, nil, slog.New(slog.DiscardHandler))
-	if err != nil {
-		t.Fatal(err)
-	}
-
-	ctx, stop := context.WithCancel(t.Context())
-	over := make(chan error, 1)
-	go func() { over <- s.Run(ctx) }()
-	defer func() {
-		stop()
-		<-over
-	}()
 
 	// A child ignores what its parent does, as under nohup, but not a signal that its parent catches.
 	caught := make(chan os.Signal, 1)
 	signal.Notify(caught, syscall.SIGHUP)
 	defer signal.Stop(caught)
 
-	limited, cancel := context.WithTimeout(ctx, testenv.Timeout)
+	limited, cancel := context.WithTimeout(t.Context(), testenv.Timeout)
 	defer cancel()
 
 	node := testenv.CommandContext(limited, "cat") // it ends at a signal

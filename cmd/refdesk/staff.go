@@ -89,7 +89,7 @@ func staffAdd(ctx context.Context, in *invocation) error {
 	}
 
 	switch {
-	case d.Password != "": // scripts parse the password from this message; keep its wording
+	case d.Password != "":
 		fmt.Fprintf(in.stdout, "%s is added. Log in with any XMPP client as %s, device password %s (shown once).\n",
 			a.Account, d.JID, d.Password)
 		warnIfLocalOnly(in, d, a.Account)
@@ -219,7 +219,7 @@ func staffInvite(ctx context.Context, in *invocation) error {
 
 func staffList(ctx context.Context, in *invocation) error {
 	asJSON := in.jsonFlag()
-	if err := in.parse(); err != nil {
+	if _, err := in.arguments(0, unexpectedArg); err != nil {
 		return err
 	}
 

@@ -16,7 +16,7 @@ import (
 // confirmed as its owner.
 func staffUsernameConflicts(ctx context.Context, in *invocation) error {
 	asJSON := in.jsonFlag()
-	if err := in.parse(); err != nil {
+	if _, err := in.arguments(0, unexpectedArg); err != nil {
 		return err
 	}
 

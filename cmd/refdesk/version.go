@@ -15,7 +15,7 @@ import (
 
 func runVersion(_ context.Context, in *invocation) error {
 	all := in.flags.Bool("licences", false, "print the licences of refdesk and its dependencies")
-	if err := in.parse(); err != nil {
+	if _, err := in.arguments(0, unexpectedArg); err != nil {
 		return err
 	}
 	if *all {

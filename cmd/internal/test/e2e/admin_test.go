@@ -119,8 +119,8 @@ func TestAdministration(t *testing.T) {
 	if err := os.WriteFile(table, []byte("Question,Answer,Topics\nDo you lend umbrellas?,\"Yes, ask at the desk.\",loans\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	says("1 new, 0 changed, 0 as they were. Nothing has been changed yet.", "faq", "import", table, "--dry-run")
-	says("1 new, 0 changed, 0 as they were.", "faq", "import", table)
+	says("1 new, 0 changed, 0 unchanged. Nothing has been changed yet.", "faq", "import", table, "--dry-run")
+	says("1 new, 0 changed, 0 unchanged.", "faq", "import", table)
 	if page := get(t, r.HTTP+"/faq/do-you-lend-umbrellas"); !strings.Contains(page, "ask at the desk") {
 		t.Errorf("the FAQ's page: %.300q", page)
 	}

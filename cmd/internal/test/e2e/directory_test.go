@@ -42,9 +42,9 @@ func TestPatronDirectory(t *testing.T) {
 			return nil
 		})
 	}
-	patrons(0, "20001 people, 1 row left out. 20001 new, 0 changed, 0 as they were, 0 gone. Nothing has been changed yet", "import", file, "--dry-run", "--encoding", "windows-1252")
+	patrons(0, "20001 people, 1 row skipped. 20001 new, 0 changed, 0 unchanged, 0 removed. Nothing has been changed yet", "import", file, "--dry-run", "--encoding", "windows-1252")
 	patrons(0, "There is no patron directory", "list")
-	patrons(0, "20001 people, 1 row left out. 20001 new", "import", file, "--encoding", "windows-1252")
+	patrons(0, "20001 people, 1 row skipped. 20001 new", "import", file, "--encoding", "windows-1252")
 	patrons(2, "Adéle Quilldriver – adele@library.test – 0042", "list", "quilldriver")
 
 	ana.Say(bot, "lookup adele quildriver")

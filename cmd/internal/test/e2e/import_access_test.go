@@ -59,7 +59,7 @@ func TestScriptedImportsInDoubt(t *testing.T) {
 
 		{"patrons", patrons(120), "", 0, "120 people"},
 		{"patrons", patrons(10), "", 1, "from 120 people to 10"},
-		{"patrons", patrons(10), "--answer=shrink=replace", 0, "110 gone"},
+		{"patrons", patrons(10), "--answer=shrink=replace", 0, "110 removed"},
 	} {
 		file := filepath.Join(t.TempDir(), "table.csv")
 		if err := os.WriteFile(file, []byte(tc.text), 0o600); err != nil {

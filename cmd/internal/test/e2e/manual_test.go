@@ -451,12 +451,12 @@ func (m *manual) movingIn(x *machine) {
 			m.t.Fatal(err)
 		}
 	}
-	x.assertOutput("1 person new, 0 known already. Nothing has been changed yet. The first:\nnia: Nia Moss, nia@library.example, lead, reference", m.next("refdesk staff import"))
-	x.assertOutput("1 person new, 0 known already. No invitations were sent", m.next("refdesk staff import"))
+	x.assertOutput("1 person new, 0 existing. Nothing has been changed yet. The first:\nnia: Nia Moss, nia@library.example, lead, reference", m.next("refdesk staff import"))
+	x.assertOutput("1 person new, 0 existing. No invitations were sent", m.next("refdesk staff import"))
 	x.assertOutput("The import of 1 person was undone.", m.next("refdesk staff undo"))
 	m.faqs(x)
 	x.assertOutput("opening-hours: We open at nine.", m.next("refdesk replies import"))
-	x.assertOutput("1 new, 0 changed, 0 as they were. To undo the import", m.next("refdesk replies import"))
+	x.assertOutput("1 new, 0 changed, 0 unchanged. To undo the import", m.next("refdesk replies import"))
 	x.assertOutput("The import of 1 reply was undone.", m.next("refdesk replies undo"))
 	x.assertOutput("saved.csv: 21 replies", m.next("refdesk replies export"))
 	m.rota(x)
@@ -465,7 +465,7 @@ func (m *manual) movingIn(x *machine) {
 	if err := os.WriteFile(filepath.Join(x.root, "home", "chats.csv"), []byte(talk), 0o600); err != nil {
 		m.t.Fatal(err)
 	}
-	x.assertOutput("1 chat from 2026-01-02 to 2026-01-02, 0 rows left out", m.next("refdesk chats import"))
+	x.assertOutput("1 chat from 2026-01-02 to 2026-01-02, 0 rows skipped", m.next("refdesk chats import"))
 	x.assertOutput("1 imported", m.next("refdesk chats import"))
 	x.assertOutput("The import of chats.csv was undone.", m.next("refdesk chats undo"))
 }
@@ -492,7 +492,7 @@ func (m *manual) rota(x *machine) {
 		m.t.Fatal(err)
 	}
 	x.assertOutput("Nothing has been changed yet", m.next("refdesk rota import"))
-	x.assertOutput("1 new, 0 gone", m.next("refdesk rota import"))
+	x.assertOutput("1 new, 0 removed", m.next("refdesk rota import"))
 	x.assertOutput("mon 9:00-13:00", m.next("refdesk rota list"))
 	x.assertOutput("has no rota any more", m.next("refdesk rota clear"))
 }

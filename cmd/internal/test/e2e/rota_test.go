@@ -91,16 +91,16 @@ func TestRotaImportKeepsOtherDatesAndRefusesDoubts(t *testing.T) {
 
 	assertImports("1 new", shiftOn(2))
 	assertImports("= ana", shiftOn(5), "--dry-run")
-	assertImports("1 new, 0 gone, 0 as they were. Shifts that stay before", shiftOn(5))
+	assertImports("1 new, 0 removed, 0 unchanged. Shifts that stay before", shiftOn(5))
 	assertRefused(shiftOn(40), "--answer gap=accept")
-	assertImports("1 new, 0 gone", shiftOn(40), "--answer", "gap=accept")
-	assertImports("0 new, 0 gone, 1 as they were", shiftOn(40))
+	assertImports("1 new, 0 removed", shiftOn(40), "--answer", "gap=accept")
+	assertImports("0 new, 0 removed, 1 unchanged", shiftOn(40))
 	assertRefused(shiftOn(5), "--answer later-shifts=delete")
-	assertImports("0 new, 1 gone", shiftOn(5), "--answer", "later-shifts=delete")
+	assertImports("0 new, 1 removed", shiftOn(5), "--answer", "later-shifts=delete")
 
 	oneWeek := writePlainFile(t, "Week commencing "+day(7)+"\nwho,days,from,to\nben,mon,9,13\n")
 	assertRefused(oneWeek, "--answer weekly=no")
-	assertImports("1 new, 0 gone", oneWeek, "--answer", "weekly=no")
+	assertImports("1 new, 0 removed", oneWeek, "--answer", "weekly=no")
 	assertRefused(writePlainFile(t, "who,days,from,to\nana,mon,13:00,17:00\nben,mon,9:30,5:00\n"), "line 3: 9:30-5:00 needs am or pm")
 	if got := list(); !strings.Contains(got, day(2)) || !strings.Contains(got, day(5)) || strings.Contains(got, day(40)) {
 		t.Errorf("got the rota %q, want the first two shifts and not the deleted one", got)
