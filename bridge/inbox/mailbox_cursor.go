@@ -73,7 +73,7 @@ func parseCursor(text string) (*cursor, error) {
 	var since int64
 	var handled string
 
-	// Earlier releases read and write only the first four fields.
+	// The fifth field is optional.
 	if n, err := fmt.Sscanf(text, "%d %d %d %t %s", &cur.Validity, &cur.From, &since, &cur.Renumbered, &handled); n < 4 {
 		return nil, fmt.Errorf("read mailbox cursor: %w", err)
 	}

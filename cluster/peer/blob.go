@@ -24,8 +24,7 @@ import (
 //	status (1) · file size (8, big-endian)
 //
 // If a push gets blobSend, the client sends the content, and a second response follows once it is
-// durable. If a pull gets blobOK, the content follows from the offset. A release without blob
-// support sends a refusal frame, whose first byte is not a valid status.
+// durable. If a pull gets blobOK, the content follows from the offset.
 const (
 	blobVersion      = 1
 	blobRequestSize  = 1 + 1 + 32 + 8

@@ -9,7 +9,6 @@ import (
 	"errors"
 	"fmt"
 	"sync/atomic"
-	"time"
 )
 
 // Identity holds a node's certificate and its trusted CAs.
@@ -74,9 +73,6 @@ func (i *Identity) TrustCAs(others ...[]byte) error {
 
 // Trusts reports whether the node's own certificate is from the CA with this fingerprint.
 func (i *Identity) Trusts(fingerprint string) bool { return Fingerprint(i.caDER) == fingerprint }
-
-// Expired reports whether the node's certificate is past its end date.
-func (i *Identity) Expired(now time.Time) bool { return now.After(i.cert.Leaf.NotAfter) }
 
 func (i *Identity) verifyClient(chain []*x509.Certificate) (string, error) {
 	return i.roots.Load().verify(chain, x509.ExtKeyUsageClientAuth)

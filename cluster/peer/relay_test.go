@@ -193,8 +193,8 @@ func TestRelayToDeadNode(t *testing.T) {
 	}
 }
 
-// A program that doesn't know what to do with questions refuses the connection. It is left alone
-// for a while then.
+// A node without Config.Asked, such as one that is joining, refuses the connection. It is not dialled
+// again for a while.
 func TestRelayToOlderNode(t *testing.T) {
 	n := start(t, handshakeTimeout)
 	n.ports["n1"].relayTimeout = time.Hour

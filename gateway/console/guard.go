@@ -19,8 +19,6 @@ import (
 // It holds another command's name only alone, or before a known
 // colleague, department, tag, email address or lone number, or the patron in the third person.
 // guard_sentence.go has an exception for the web UI.
-//
-// Never widen the guard: scripts rely on the delivery of every text that a release has delivered.
 
 var (
 	// privateWords are the commands whose arguments are free text that the patron must not read.

@@ -48,7 +48,7 @@ func (cc *commandContext) needsConfirmation(inv invocation, p *desk.RedactionPre
 }
 
 // competesWithList reports whether a list is open, or offerRenamedFiles may open one. A short word may then
-// be an entry's number, and a "!1" from a script that expects a question would pick an entry.
+// be an entry's number.
 func (cc *commandContext) competesWithList(inv invocation, p *desk.RedactionPreview) bool {
 	if l := cc.currentList(); l != nil && cc.canPick(l, 1) {
 		return true

@@ -97,28 +97,19 @@ func Serve(args []string, work func(in io.Reader, out io.Writer) error) int {
 	return exitRefused
 }
 
-// Default limits. An early release that is still running during an upgrade starts the new binary
-// without passing any.
-const (
-	defaultMemory = 768 << 20
-	defaultTime   = 20 * time.Second
-)
-
 // maxProcessors caps the child's GOMAXPROCS. In a cgo build, each thread's stack counts 8 MB
 // against the memory limit.
 const maxProcessors = 4
 
 // applyLimits applies the limits to this process.
-func applyLimits(args []string) (err error) {
-	memory := uint64(defaultMemory)
-	cpuTime := defaultTime
-	if len(args) == 4 {
-		memory, err = strconv.ParseUint(args[2], 10, 63)
-		if err == nil {
-			cpuTime, err = time.ParseDuration(args[3])
-		}
+func applyLimits(args []string) error {
+	if len(args) != 4 {
+		return errors.New("expected a memory limit and a time limit as arguments")
 	}
 
+	memory, errMemory := strconv.ParseUint(args[2], 10, 63)
+	cpuTime, errTime := time.ParseDuration(args[3])
+	err := errors.Join(errMemory, errTime)
 	if err == nil {
 		err = limit(memory, cpuTime)
 	}

@@ -21,8 +21,7 @@ import (
 // maxFileSize is the largest configuration file that is read, in bytes.
 const maxFileSize = 1 << 20
 
-// holdFile is a marker file next to the configuration, equivalent to cluster.hold = true. Unlike
-// the key, which older releases reject, it can exist before an upgrade and after a rollback.
+// holdFile is a marker file next to the configuration, equivalent to cluster.hold = true.
 const holdFile = "hold"
 
 // Read loads file over the defaults, applies KEY=VALUE overrides (see Set) and validates the

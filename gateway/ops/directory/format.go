@@ -17,8 +17,7 @@ import (
 const fileHeader = "refdesk patrons 1\n"
 
 // aliasSeparator precedes the preferred name in the first name field, and the other ID in the ID
-// field. textutil.Clean removes it from values. Releases without aliases display it as a space, so
-// they can still read and search the file.
+// field. textutil.Clean removes it from values.
 const aliasSeparator = "\u00a0"
 
 // Encode serialises patrons in the storage format, sorted by name so that the output is

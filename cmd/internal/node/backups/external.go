@@ -53,7 +53,7 @@ type Report struct {
 }
 
 // SendReport reports a backup to the node running in dataDir. It does nothing if the node's release
-// lacks the command.
+// lacks the command, because a desk of any release must be backed up before it is converted.
 func SendReport(ctx context.Context, dataDir string, b Report) error {
 	err := ctl.Call(ctx, dataDir, "backup made", b, nil)
 	if ctl.Code(err) == ctl.UnknownCommand {

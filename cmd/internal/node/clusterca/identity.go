@@ -17,7 +17,7 @@ import (
 
 // Identity returns the node's certificate for peer connections. It uses the configured one if that
 // is valid, and otherwise issues one from the stored CA. A restored desk can therefore add nodes
-// regardless of its configuration, and an expired certificate locks no node out.
+// regardless of its configuration.
 //
 // During a key rotation, the identity trusts both the old and the new CA.
 func Identity(cfg config.Config, keys keyring.Ring, log *slog.Logger) (*peer.Identity, error) {
@@ -69,7 +69,7 @@ func ownIdentity(cfg config.Config, keys keyring.Ring, log *slog.Logger) (*peer.
 	case !configured.Trusts(a.Fingerprint()): // expected after rekey and recover
 		log.Info("the peer certificate was not signed by the cluster CA; issuing a new one",
 			"file", cfg.Cluster.Cert)
-	case !configured.Expired(time.Now()): // nodes up to 0.11.0 reject an expired one
+	default:
 		return configured, nil
 	}
 

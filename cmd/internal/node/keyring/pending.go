@@ -61,9 +61,6 @@ func ActivatePending(cfg config.Config) error {
 	return nil
 }
 
-// DatedKeyFile returns the name for the first key that is replaced today.
-func DatedKeyFile() string { return File + "." + time.Now().Format(time.DateOnly) }
-
 // OldKeyFile returns the path of the file that holds a replaced key, or an unused path if there is
 // none. It never returns the file of another key, which earlier backups need.
 func OldKeyFile(dir string, key []byte) string {
@@ -75,9 +72,10 @@ func OldKeyFile(dir string, key []byte) string {
 		}
 	}
 
-	name := DatedKeyFile()
+	dated := File + "." + time.Now().Format(time.DateOnly)
+	name := dated
 	for i := 2; slices.Contains(names, name); i++ {
-		name = fmt.Sprintf("%s.%d", DatedKeyFile(), i)
+		name = fmt.Sprintf("%s.%d", dated, i)
 	}
 	return filepath.Join(dir, name)
 }

@@ -12,7 +12,7 @@ import (
 	"refdesk/cmd/internal/node/mailadapter"
 )
 
-// parsedMail is what "mail parse" prints. Scripts depend on it.
+// parsedMail is what "mail parse" prints.
 type parsedMail struct {
 	From        string             `json:"from"`
 	Subject     string             `json:"subject"`

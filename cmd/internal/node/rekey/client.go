@@ -12,7 +12,6 @@ import (
 	"refdesk/cluster/lib/lifetime"
 	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/node/jobs"
-	"refdesk/cmd/internal/node/keyring"
 )
 
 // Rotate asks the node running in dir to rotate the desk key, and waits until all nodes have
@@ -54,7 +53,7 @@ func Rotate(
 		}
 	}
 
-	return filepath.Join(dir, cmp.Or(s.OldKeyFile, keyring.DatedKeyFile())), s.Resealed, nil
+	return filepath.Join(dir, s.OldKeyFile), s.Resealed, nil
 }
 
 // restartTimeout limits how long a node may take to restart with the new key.

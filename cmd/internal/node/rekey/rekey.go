@@ -190,7 +190,7 @@ type State struct {
 
 	// Resealed reports, once the change is over, that no stored secret uses an old key.
 	Resealed bool
-	// OldKeyFile names the replaced key in the data directory. Nodes of 0.4.0 leave it empty.
+	// OldKeyFile names the replaced key in the data directory.
 	OldKeyFile string
 }
 
