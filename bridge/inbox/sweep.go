@@ -74,15 +74,13 @@ func (s *sweeper) run(ctx context.Context) {
 	var tried uint64
 
 	for lifetime.Sleep(ctx, min(s.box.cfg.Poll, erasureCheckInterval)) {
-		var enabled bool
 		var erasure uint64
 		err := s.view(ctx, func(r desk.Reader) {
-			enabled = r.SweepsMailboxes()
 			erasure = r.LastErasure()
 		})
 
 		due := erasure != tried || cfg.Now().Sub(last).Abs() >= wait // the clock may be set back
-		if err != nil || !enabled || !due || !s.reader.Health().Reading {
+		if err != nil || !due || !s.reader.Health().Reading {
 			continue
 		}
 

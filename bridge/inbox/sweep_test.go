@@ -18,7 +18,6 @@ import (
 
 	"refdesk/bridge/mailtest"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/desktest"
 	"refdesk/cluster/lib/lifetime"
 	"refdesk/cluster/lib/testenv"
 )
@@ -423,30 +422,4 @@ func TestFailingSweepIsReportedAndHoldsUpNoMail(t *testing.T) {
 	s.desk.Advance(sweepRetry)
 	s.waitFolder(donePath, "bob")
 	testenv.Eventually(t, "the job has recovered", func() bool { return !failing() })
-}
-
-func TestSweepWaitsForFeatureLevel(t *testing.T) {
-	s := sweptAt(newHosted(t, mailtest.StartExchange))
-	s.desk.Store = desktest.NewLiveStore(s.desk.Now)
-	s.desk.Admin(&desk.RaiseLevel{Level: 16})
-	s.desk.Admin(&desk.SetDepartment{Department: desk.Department{ID: "reference", Name: "Reference", Default: true}})
-
-	s.receive(from("ann"), from("bob"))
-	s.erase("ann")
-	s.startReader()
-	s.drop("", from("cy"))
-	s.waitFolder(donePath, "ann bob cy")
-	if got := s.state(); got != desk.SweepUpgrade {
-		t.Errorf("got state %s, want %s", got, desk.SweepUpgrade)
-	}
-
-	s.desk.Read(func(r desk.Reader) error {
-		if r.RemovedMail([]*desk.MailIn{{Ticket: 1, Entry: 1, At: s.desk.Store.Now()}})[0] {
-			t.Error("at level 16: got a removed email, want none")
-		}
-		return nil
-	})
-
-	s.desk.Admin(&desk.RaiseLevel{Level: desk.Level})
-	s.waitFolder(donePath, "bob cy")
 }

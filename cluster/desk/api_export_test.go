@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 
-//go:build !quick
-
 package desk
 
 // PutNewChat stores a chat without running commands, which lets a benchmark fill a store quickly.

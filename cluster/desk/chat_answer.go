@@ -143,7 +143,7 @@ func (s *state) mailInNewTicket(chat *Chat, messages []*ChatMessage) Result {
 // announce a later email, so they end no wait there.
 func (s *state) mailInTicket(chat *Chat, t *Ticket, messages []*ChatMessage) (result Result) {
 	e := TicketEntry{interim: true, Unseen: s.writtenBeforeLeaving(chat, messages)}
-	staysClosed := s.tracksDisplay(chat) && t.LeftAs == TicketClosed && t.promised()
+	staysClosed := chat.tracksDisplay() && t.LeftAs == TicketClosed && t.promised()
 
 	switch {
 	case t.Quiet:

@@ -67,9 +67,6 @@ type BanPatron struct {
 	Address bool `since:"17"` // also ban the IP address; before level 17, every ban does
 }
 
-// HasBrowserBans reports whether the feature level allows BanPatron.Address.
-func (r Reader) HasBrowserBans() bool { return featureBrowserBans.enabledAt(FeatureLevel(r.src)) }
-
 func (x *BanPatron) apply(s *state) (Result, error) {
 	chat, err := s.ownedChat(x.Chat)
 	if err != nil {
@@ -84,7 +81,7 @@ func (x *BanPatron) apply(s *state) (Result, error) {
 
 	me := s.env.Actor.ID
 	b := &Ban{Mark: chat.Token, Chat: chat.Number, By: me, Until: s.now.Add(banDuration), Department: chat.Department}
-	b.BrowserOnly = s.has(featureBrowserBans) && !x.Address
+	b.BrowserOnly = !x.Address
 	s.audit(AuditEntry{By: me, What: AuditChanged, Of: AuditBan, How: AuditAdded, Ref: chat.Number})
 	put(s, b)
 

@@ -21,9 +21,7 @@ func (s *testStore) ban(by desk.Actor, department, patron, mark string) uint64 {
 	}).Chat
 
 	s.do(by, &desk.ClaimChat{Chat: chat})
-	ban := &desk.BanPatron{Chat: chat}
-	s.view(by, func(r desk.Reader) { ban.Address = r.HasBrowserBans() })
-	s.do(by, ban)
+	s.do(by, &desk.BanPatron{Chat: chat, Address: true})
 	s.do(node, &desk.BanNetwork{Chat: chat, Mark: mark})
 	if again := s.do(node, &desk.BanNetwork{Chat: chat, Mark: mark}); again.Seq != 0 {
 		s.t.Error("a second node has them told again")
@@ -87,14 +85,14 @@ func TestBanIsScopedToLibrary(t *testing.T) {
 
 // A ban from level 16 covers the IP address without a request, even if that is added after the upgrade.
 func TestBanFromLevel16CoversAddress(t *testing.T) {
-	s := newStoreAtLevel(t, 16)
+	s := newStoreAtLevel(t, desk.Level)
 	connect(t, s, "ana")
 	s.ban(ana, "reference", "p1", "home")
 	chat := s.do(desk.PatronActor("p2"), &desk.OpenChat{ID: "1", Department: "reference", Question: "?", Node: "n0"}).Chat
 	s.do(ana, &desk.ClaimChat{Chat: chat})
 	s.do(ana, &desk.BanPatron{Chat: chat})
 
-	s.do(byAdmin, &desk.RaiseLevel{Level: desk.Level})
+	upgradeFrom(t, s.Store, 16)
 	s.do(node, &desk.BanNetwork{Chat: chat, Mark: "school"})
 	s.assertBannedAt("home", "digital", "reference")
 	s.assertBannedAt("school", "digital", "reference")

@@ -84,7 +84,7 @@ func (s *state) endChat(chat *Chat, to ChatState, by string) {
 	s.stopTimers(chat.Number, TimerRing, TimerRingAck, TimerPatronGone, TimerTransfer, TimerGrace, TimerRering)
 	s.stopSilenceTimer(chat)
 	s.clearPromise(chat)
-	if s.isBanned(chat) {
+	if chat.isBanned() {
 		s.stopTimers(chat.Number, TimerAnswer)
 	}
 

@@ -11,7 +11,7 @@ import "time"
 // markLateAnswer sets LateAnswer on a reply that staff have written in a chat's ticket. The caller stores
 // the entry.
 func (s *state) markLateAnswer(t *Ticket, e *TicketEntry) {
-	if !s.has(featureLateAnswers) || t.Chat == 0 || !s.isNewReply(e) || !containsAddress(e.answerRecipients(), t.Email) {
+	if t.Chat == 0 || !s.isNewReply(e) || !containsAddress(e.answerRecipients(), t.Email) {
 		return
 	}
 	chat := get[Chat](s, chatKey(t.Chat))
@@ -31,7 +31,7 @@ func (e *TicketEntry) isOwnReply() bool {
 // if a holding reply or a chat message has followed it.
 func (s *state) lateAnswer(chat *Chat) *TicketEntry {
 	own := ticketOf(s.tx, chat.Number)
-	if !s.has(featureLateAnswers) || own == nil {
+	if own == nil {
 		return nil
 	}
 

@@ -38,8 +38,6 @@ func optedOut(src ReadTx, t *Ticket) bool {
 func (s *state) deleteOptedOutText(t *Ticket) {
 	switch {
 	case t.Erased():
-	case !s.has(featureInheritedOptOut):
-		s.legacyDeleteOptedOutText(t)
 	case optedOut(s.tx, t):
 		s.deleteMessages(t)
 	case t.Parent != 0:
@@ -101,25 +99,4 @@ func (s *state) deleteOptedOutCopies(forward *Ticket) {
 		put(s, forward)
 	}
 	s.emitTicket(forward, Event{Kind: TicketChanged, Value: ValueMasked})
-}
-
-// InheritsOptOut reports whether the desk's feature level includes Ticket.Origin.
-func (r Reader) InheritsOptOut() bool { return featureInheritedOptOut.enabledAt(FeatureLevel(r.src)) }
-
-// legacyDeleteOptedOutText is deleteOptedOutText before featureInheritedOptOut. It covers only the chat's
-// own ticket and its forwards, and not while that ticket is merged.
-func (s *state) legacyDeleteOptedOutText(t *Ticket) {
-	if t.Entries == 0 {
-		return
-	}
-
-	own := t
-	if t.Parent != 0 {
-		own = loadOr(s.tx, &Ticket{Number: t.Parent})
-	}
-
-	merged := own.Merged != 0 || len(own.Parts) > 0
-	if own.Chat != 0 && !merged && loadOr(s.tx, &Chat{Number: own.Chat}).OptedOut {
-		removeText(s, t, entrySeq, clearTicketText)
-	}
 }

@@ -118,12 +118,10 @@ func (x *LeaveChat) apply(s *state) (Result, error) {
 	}
 	if _, over := chat.ended(); !over || chat.State == Missed {
 		chat.CloseReason = EndedLeft
-		put(s, chat)
 	}
-	if s.has(featureUnseenLines) {
-		chat.LeftSeq = s.meta.Seq
-		put(s, chat)
-	}
+	chat.LeftSeq = s.meta.Seq
+	put(s, chat)
+
 	if x.Helped && chat.State == Waiting {
 		chat.FollowUp = WaitNowhere
 		chat.Helped = true

@@ -49,7 +49,7 @@ func (s *state) tag(chat *Chat, tags []string) (added []string, result Result, e
 		if !d.allowsTag(t) {
 			return nil, Result{}, &Error{Code: Invalid, Field: FieldTag, Chat: chat.Number}
 		}
-		if s.repeatsTag(d, chat.Tags, t) {
+		if d.repeatsTag(chat.Tags, t) {
 			continue
 		}
 		if len(chat.Tags) >= MaxTags {
@@ -85,7 +85,7 @@ func (s *state) retagTicket(chat *Chat, added, removed []string) {
 		return own.Merged == 0 && d.carriesTag(removed, tag)
 	})
 	for _, tag := range added {
-		if len(tags) < MaxTags && !s.repeatsTag(d, tags, tag) {
+		if len(tags) < MaxTags && !d.repeatsTag(tags, tag) {
 			tags = append(tags, tag)
 		}
 	}

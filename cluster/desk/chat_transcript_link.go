@@ -18,11 +18,6 @@ func TranscriptLinkID(chat *Chat, address string) string {
 	return hex.EncodeToString(sum[:12])
 }
 
-// ReplacesTranscriptLinks reports whether the desk's feature level includes SetTranscriptAddress.
-func (r Reader) ReplacesTranscriptLinks() bool {
-	return featureTranscriptLinks.enabledAt(FeatureLevel(r.src))
-}
-
 // SetTranscriptAddress records that the patron has had the transcript link sent to an address, which ends
 // the links to other addresses. The front end sends the email.
 type SetTranscriptAddress struct {
@@ -49,7 +44,7 @@ func (x *SetTranscriptAddress) apply(s *state) (Result, error) {
 // moveTranscriptLink ends the link to an address that is being replaced. An earlier link to the new
 // address works again. The chat may be nil.
 func (s *state) moveTranscriptLink(chat *Chat, old, address string) {
-	if s.has(featureTranscriptLinks) && chat != nil && chat.TranscriptLink == TranscriptLinkID(chat, old) {
+	if chat != nil && chat.TranscriptLink == TranscriptLinkID(chat, old) {
 		chat.TranscriptLink = TranscriptLinkID(chat, address)
 		put(s, chat)
 	}

@@ -12,22 +12,17 @@ import "slices"
 // maxUnread is how many of a chat's newest messages are searched for unread ones.
 const maxUnread = 200
 
-// MailsUnseenMessages reports whether the desk's feature level emails messages that were delivered but not seen.
-func (r Reader) MailsUnseenMessages() bool { return featureUnseenLines.enabledAt(FeatureLevel(r.src)) }
-
 // tracksDisplay reports whether the desk knows what a chat's patron has seen. The widget reports the
 // question as displayed, but an API client may never report any message.
-func (s *state) tracksDisplay(chat *Chat) bool { return s.has(featureUnseenLines) && chat.Shown != 0 }
+func (c *Chat) tracksDisplay() bool { return c.Shown != 0 }
 
 // isBanned reports whether a chat ended with a ban, after which nothing is emailed from it.
-func (s *state) isBanned(chat *Chat) bool {
-	return chat.CloseReason == EndedBanned && s.has(featureUnseenLines)
-}
+func (c *Chat) isBanned() bool { return c.CloseReason == EndedBanned }
 
 // unreadMessages returns the staff messages that are to be emailed if the patron does not return,
 // oldest first. A client that never acknowledges messages is assumed to have them once it has polled.
 func (s *state) unreadMessages(chat *Chat) []*ChatMessage {
-	if s.isBanned(chat) {
+	if chat.isBanned() {
 		return nil
 	}
 
@@ -62,7 +57,7 @@ func (m *ChatMessage) isForPatron() bool {
 // sensitive chat, for messages that a reply in the ticket has superseded, and for those written before
 // staff entered the address.
 func (s *state) readUpTo(chat *Chat) uint64 {
-	if !s.tracksDisplay(chat) || isSensitive(s.tx, chat) {
+	if !chat.tracksDisplay() || isSensitive(s.tx, chat) {
 		return chat.Received
 	}
 
@@ -78,7 +73,7 @@ func isSensitive(src ReadTx, chat *Chat) bool {
 // withholdUnseen is called when a patron's address changes. If staff changed it, it may be another
 // person's, so the unseen messages so far are not emailed. The caller stores the chat.
 func (s *state) withholdUnseen(chat *Chat) {
-	if s.has(featureUnseenLines) && s.staffActor() != "" {
+	if s.staffActor() != "" {
 		chat.StaffEmailSeq = s.meta.Seq
 	}
 }
@@ -133,7 +128,7 @@ func (s *state) lastTicketReply(chat *Chat, since uint64) (last uint64) {
 // were written. It is false unless the desk tracks what they have seen.
 func (s *state) writtenBeforeLeaving(chat *Chat, messages []*ChatMessage) bool {
 	last := messages[len(messages)-1]
-	return s.tracksDisplay(chat) && (last.Seq <= chat.Received || last.At < chat.Detached)
+	return chat.tracksDisplay() && (last.Seq <= chat.Received || last.At < chat.Detached)
 }
 
 // hasReadStaffMessage reports whether a chat's patron has seen any message from staff.

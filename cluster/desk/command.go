@@ -141,6 +141,7 @@ var commandList = []commandGroup{
 		{"ReleaseChat", &ReleaseChat{}},
 		{"RemoveCustomField", &RemoveCustomField{}},
 		{"RemoveSecondFactor", &RemoveSecondFactor{}},
+		{"RenameFAQTopic", &RenameFAQTopic{}},
 		{"RenameTag", &RenameTag{}},
 		{"ReopenChat", &ReopenChat{}},
 		{"ReplaceMessage", &RecordCorrection{}},
@@ -190,6 +191,7 @@ var commandList = []commandGroup{
 		{"SetTicketRequester", &SetTicketRequester{}},
 		{"SetTicketState", &SetTicketState{}},
 		{"SetTicketSubject", &SetTicketSubject{}},
+		{"SetTranscriptAddress", &SetTranscriptAddress{}},
 		{"SetWebPassword", &SetWebPassword{}},
 		{"SetWidget", &SetWidget{}},
 		{"SetWriting", &SetTicketTyping{}},
@@ -322,11 +324,6 @@ var commandList = []commandGroup{
 		{"UnlockCertificate", &UnlockCertificate{}},
 		{"UseLink", &RedeemOneTimeLink{}},
 		{"UseSecondFactor", &UseSecondFactor{}},
-	}},
-
-	{level17, varies, []namedCommand{
-		{"SetTranscriptAddress", &SetTranscriptAddress{}},
-		{"RenameFAQTopic", &RenameFAQTopic{}},
 	}},
 }
 

@@ -83,7 +83,7 @@ type Department struct {
 	Periods []Period `since:"16"` // see PeriodOn
 
 	// The lead's notice for the department's members. Patrons never get it.
-	StaffNotice      string `since:"16" text:"words,17"`
+	StaffNotice      string `since:"16" text:"words"`
 	StaffNoticeUntil Time   `since:"16" rewind:"keep"` // when StaffNotice is deleted
 }
 

@@ -121,8 +121,8 @@ func (d *Department) carriesTag(tags []string, tag string) bool {
 }
 
 // repeatsTag reports whether tag would be a duplicate among the tags of one of d's records. d may be nil.
-func (s *state) repeatsTag(d *Department, tags []string, tag string) bool {
-	if s.has(featureCaselessTags) && (d == nil || len(d.Tags) == 0) {
+func (d *Department) repeatsTag(tags []string, tag string) bool {
+	if d == nil || len(d.Tags) == 0 {
 		return d.MatchesTag(tags, tag)
 	}
 	return d.carriesTag(tags, tag)
@@ -130,13 +130,13 @@ func (s *state) repeatsTag(d *Department, tags []string, tag string) bool {
 
 // distinctTags returns the tags for a new record of a department, in the first spelling of each.
 func (s *state) distinctTags(department string, tags []string) (distinct []string) {
-	if len(tags) < 2 || !s.has(featureCaselessTags) {
+	if len(tags) < 2 {
 		return tags
 	}
 
 	d := get[Department](s, departmentKey(department))
 	for _, tag := range tags {
-		if !containsFold(distinct, tag) || !s.repeatsTag(d, distinct, tag) {
+		if !containsFold(distinct, tag) || !d.repeatsTag(distinct, tag) {
 			distinct = append(distinct, tag)
 		}
 	}
@@ -272,7 +272,7 @@ const endOfTime Time = 1 << 62
 
 // movedTags returns the tags to store for a chat or ticket that goes from one department to another.
 func (s *state) movedTags(tags []string, from, to string) []string {
-	if from == to || len(tags) == 0 || !s.has(featureTagsKeepNames) {
+	if from == to || len(tags) == 0 {
 		return tags
 	}
 	return get[Department](s, departmentKey(from)).CurrentTags(tags)

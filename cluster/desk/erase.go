@@ -172,12 +172,9 @@ func (x *Erase) apply(s *state) (Result, error) {
 		return Result{}, err
 	}
 
-	var tickets []uint64
-	if s.has(featureEraseOnePatron) {
-		var refusal *OtherPatronsError
-		if tickets, refusal = x.ownTickets(s.tx); refusal != nil {
-			return Result{}, refusal.Unwrap()
-		}
+	tickets, refusal := x.ownTickets(s.tx)
+	if refusal != nil {
+		return Result{}, refusal.Unwrap()
 	}
 
 	e := &Erasure{ID: 1, Kind: kind, Number: number, By: s.staffActor(), At: s.now, Kept: x.kept(s.tx)}
@@ -185,10 +182,7 @@ func (x *Erase) apply(s *state) (Result, error) {
 		e.ID = last.ID + 1
 	}
 
-	w := &erasing{ID: e.ID, Person: x.Person, Tickets: tickets}
-	if s.has(featureEraseKeepsShared) {
-		w.Contacts = contactsOf(s.tx, tickets)
-	}
+	w := &erasing{ID: e.ID, Person: x.Person, Tickets: tickets, Contacts: contactsOf(s.tx, tickets)}
 	if number != 0 {
 		w.Queue = []uint64{number}
 	}

@@ -20,7 +20,7 @@ type erasing struct {
 	Contacts []Person `since:"17"` // see contactsOf
 }
 
-// patron returns the patron who is being erased. Below featureEraseKeepsShared, a number has none.
+// patron returns the patron who is being erased. An erasure by number that began below level 17 has none.
 func (w *erasing) patron() patron {
 	if w.Person != (Person{}) {
 		return w.Person.patron()

@@ -29,7 +29,7 @@ func (r *eraser) scrubPhrasing(w *Phrasing) {
 func (r *eraser) removePhrasing(w *Phrasing) {
 	remove(r.state, w)
 
-	onlyReplacedMention := r.person.redactFrom(&w.Replaced, r.meta.Level)
+	onlyReplacedMention := r.person.redactFrom(&w.Replaced)
 	if w.State != PhrasingAdded || onlyReplacedMention {
 		return
 	}
@@ -50,19 +50,19 @@ func (r *eraser) scrubDraftFAQ(faq *FAQ) {
 		return
 	}
 
-	inSlug := r.person.inFAQSlug(faq, r.meta.Level)
+	inSlug := r.person.inFAQSlug(faq)
 	if inSlug {
 		r.renameDraft(faq)
 	}
-	if r.person.redactFAQ(faq, r.meta.Level) || inSlug {
+	if r.person.redactFAQ(faq) || inSlug {
 		r.saveRedactedFAQ(faq)
 	}
 }
 
 // redactFAQ removes the person from a question and its answer, and reports whether they were mentioned.
-func (p Person) redactFAQ(faq *FAQ, level uint64) bool {
-	inQuestion := p.redactFrom(&faq.Question, level)
-	return p.redactFrom(&faq.Answer, level) || inQuestion
+func (p Person) redactFAQ(faq *FAQ) bool {
+	inQuestion := p.redactFrom(&faq.Question)
+	return p.redactFrom(&faq.Answer) || inQuestion
 }
 
 // ApprovedPhrasings lists the phrasings and questions of FAQs that were taken from some chats and

@@ -16,19 +16,19 @@ import (
 func faqHistorySearches() []tableSearch {
 	return []tableSearch{
 		searchEach(100, true, func(r *eraser, d *DeletedFAQ) {
-			if r.person.inOldFAQ(d.FAQ, r.meta.Level) {
+			if r.person.inOldFAQ(d.FAQ) {
 				r.erasure.Tally.Mentions += d.countRecords(r.tx)
 				r.removeDeletedFAQ(d)
 			}
 		}),
 		searchEach(100, true, func(r *eraser, v *FAQVersion) {
-			if r.person.inFAQVersion(r.tx, v, r.meta.Level) {
+			if r.person.inFAQVersion(r.tx, v) {
 				r.erasure.Tally.Mentions++
 				remove(r.state, v)
 			}
 		}),
 		searchEach(100, true, func(r *eraser, b *faqBefore) { // not counted, because it duplicates a version
-			if r.person.inOldFAQ(FAQ{Question: b.Was.Question, Answer: b.Was.Answer}, r.meta.Level) {
+			if r.person.inOldFAQ(FAQ{Question: b.Was.Question, Answer: b.Was.Answer}) {
 				b.forgetText(r.state)
 			}
 		}),
@@ -36,17 +36,17 @@ func faqHistorySearches() []tableSearch {
 }
 
 // addFAQHistory counts what faqHistorySearches would delete.
-func (c *erasureCounter) addFAQHistory(level uint64) {
+func (c *erasureCounter) addFAQHistory() {
 	erased := map[uint64]bool{}
 	for d := range each[DeletedFAQ](c.src, Range{}) {
-		if c.person.inOldFAQ(d.FAQ, level) {
+		if c.person.inOldFAQ(d.FAQ) {
 			erased[d.ID] = true
 			c.tally.Mentions += d.countRecords(c.src)
 		}
 	}
 
 	for v := range each[FAQVersion](c.src, Range{}) {
-		if !erased[v.Deleted] && c.person.inFAQVersion(c.src, v, level) {
+		if !erased[v.Deleted] && c.person.inFAQVersion(c.src, v) {
 			c.tally.Mentions++
 		}
 	}
@@ -59,19 +59,19 @@ func (d *DeletedFAQ) countRecords(src ReadTx) uint64 {
 
 // inFAQVersion reports whether a version mentions the person. A draft's slug does not count, because
 // the erasure replaces it.
-func (p Person) inFAQVersion(src ReadTx, v *FAQVersion, level uint64) bool {
+func (p Person) inFAQVersion(src ReadTx, v *FAQVersion) bool {
 	old := FAQ{Question: v.Question, Answer: v.Answer}
 	if current := load[FAQ](src, faqKey(v.Slug)); current != nil && current.State != FAQDraft {
 		old.Slug = v.Slug
 	}
-	return p.inOldFAQ(old, level)
+	return p.inOldFAQ(old)
 }
 
 // withoutEmphasis removes the Markdown markers that can split a name, as in "Ada **Byron**".
 var withoutEmphasis = strings.NewReplacer("*", "", "_", "")
 
 // inOldFAQ reports whether any text or URL of an FAQ mentions the person.
-func (p Person) inOldFAQ(faq FAQ, level uint64) bool {
+func (p Person) inOldFAQ(faq FAQ) bool {
 	if len(p.SearchTerms()) == 0 {
 		return false
 	}
@@ -85,7 +85,7 @@ func (p Person) inOldFAQ(faq FAQ, level uint64) bool {
 	unstyled := withoutEmphasis.Replace(unescaped)
 	texts := slices.Concat([]string{faq.Question, faq.Answer, unescaped, unstyled}, faq.Topics, faq.Also, urls)
 
-	inText := func(text string) bool { return p.redactFrom(&text, level) }
+	inText := func(text string) bool { return p.redactFrom(&text) }
 	inURL := func(url string) bool { return p.inSlug(mask.Slug(url)) }
-	return slices.ContainsFunc(texts, inText) || slices.ContainsFunc(urls, inURL) || p.inFAQSlug(&faq, level)
+	return slices.ContainsFunc(texts, inText) || slices.ContainsFunc(urls, inURL) || p.inFAQSlug(&faq)
 }

@@ -25,10 +25,10 @@ func (p Person) inSlug(slug string) bool {
 }
 
 // inFAQSlug reports whether an FAQ's slug may identify the person.
-func (p Person) inFAQSlug(faq *FAQ, level uint64) bool {
+func (p Person) inFAQSlug(faq *FAQ) bool {
 	rest := faq.Question
-	if !p.redactFrom(&rest, level) {
-		return p.inSlug(faq.Slug) && p.matcher(level).LongerName(rest) == ""
+	if !p.redactFrom(&rest) {
+		return p.inSlug(faq.Slug) && p.matcher().LongerName(rest) == ""
 	}
 
 	// The slug may have the mention in a truncated or transliterated form.

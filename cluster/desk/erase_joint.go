@@ -15,7 +15,7 @@ import (
 // lose what they repeat of its patron, and move to a remaining patron's ticket.
 
 // keepsShared reports whether the erasure of p keeps entries for other patrons. An erasure by number
-// that began below featureEraseKeepsShared knows no patron, and keeps none.
+// that began below level 17 knows no patron, and keeps none.
 func (p patron) keepsShared() bool { return len(p.contacts)+len(p.tickets) > 0 }
 
 // successor returns the ticket that takes over an entry when the patron's ticket that stores it is
@@ -94,7 +94,6 @@ func (r *eraser) mentionRemover(t *Ticket, pasted bool) func(string) string {
 	}
 
 	matcher := mask.Person{Name: t.Name, ExactName: true, WholeName: true, Others: r.work.Person.Except}
-	matcher.Decoded = r.has(featureEraseDecoded)
 	for _, other := range relatedTickets(r.tx, t) {
 		if !r.work.patron().ownsTicket(r.tx, other) {
 			matcher.Others += "\n" + other.Name
@@ -112,7 +111,7 @@ func (r *eraser) mentionRemover(t *Ticket, pasted bool) func(string) string {
 			text, _ = matcher.Redact(text)
 		}
 		for _, contact := range r.work.Contacts {
-			contact.redactFrom(&text, r.meta.Level)
+			contact.redactFrom(&text)
 		}
 		return text
 	}
@@ -152,7 +151,7 @@ func (r *eraser) scrubJointNote(e *TicketEntry, rewrite func(string) string) {
 	// The emails of a ticket that is about to be erased are counted and deleted with it.
 	holder := r.loadTicket(e.Ticket)
 	erasedNext := r.work.patron().ownsTicket(r.tx, holder) && !r.work.spares(holder.Number)
-	if erasedNext && r.has(featureEraseKeepsShared) {
+	if erasedNext {
 		put(r.state, e)
 	} else {
 		r.contentChanged(holder)

@@ -128,17 +128,14 @@ func TestJointEntriesAreListedOnlyIfKept(t *testing.T) {
 		return n
 	}
 
-	previous := newJointThread(t, 16)
-	previous.do(ana, &desk.UnmergeTicket{Ticket: previous.tutor})
 	s := newJointThread(t, desk.Level)
 	s.do(ana, &desk.UnmergeTicket{Ticket: s.tutor})
 	got := []int{
-		listed(previous, desk.Erase{Ticket: previous.mia}),
 		listed(s, desk.Erase{Ticket: s.mia}),
 		listed(s, desk.Erase{Ticket: s.tutor}),
 	}
-	if want := []int{0, 2, 2}; !slices.Equal(got, want) {
-		t.Errorf("entries listed by number at level 16 and now = %v, want %v", got, want)
+	if want := []int{2, 2}; !slices.Equal(got, want) {
+		t.Errorf("entries listed by number = %v, want %v", got, want)
 	}
 }
 

@@ -46,7 +46,7 @@ func (r Reader) ErasureKeptNumbers(x *Erase) (string, error) {
 	numbers = slices.Compact(numbers)
 
 	var words []string
-	if len(plan.Review.Audit) > 0 && plan.RecordsAuditLog {
+	if len(plan.Review.Audit) > 0 {
 		words = append(words, keptAuditLog)
 	}
 	for _, n := range numbers[:min(len(numbers), maxErasureKept+1)] {
@@ -58,7 +58,7 @@ func (r Reader) ErasureKeptNumbers(x *Erase) (string, error) {
 // kept parses x.Kept. It skips any other word that is not the number of a stored chat or ticket.
 func (x *Erase) kept(src ReadTx) (kept ErasureKept) {
 	words := strings.Fields(x.Kept)
-	if len(words) > 0 && words[0] == keptAuditLog && featureErasureNamesAudit.enabledAt(FeatureLevel(src)) {
+	if len(words) > 0 && words[0] == keptAuditLog {
 		kept.AuditLog = true
 		words = words[1:]
 	}

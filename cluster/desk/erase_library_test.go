@@ -23,23 +23,22 @@ func (s *testStore) setStaffNotice(text string) {
 	s.do(byAdmin, &desk.SetDepartment{Department: *d})
 }
 
-func TestErasureReachesNoticesDraftsAndLinksFromLevel17(t *testing.T) {
-	for level, listed := range map[uint64]string{16: "[draft published] [reference] [fines]", desk.Level: "[published] [] [fines]"} {
-		s := newStoreAtLevel(t, level)
-		s.setStaffNotice("Call Ada Byron back")
-		s.do(byAdmin, &desk.SetFAQ{FAQ: desk.FAQ{Slug: "draft", Question: "Who?", Answer: "Ask Ada ~~Byron~~.", State: desk.FAQDraft}})
-		s.do(byAdmin, &desk.SetFAQ{FAQ: desk.FAQ{Slug: "published", Question: "Who?", Answer: "Ask Ada **Byron**.", State: desk.FAQPublished}})
-		s.do(byAdmin, &desk.SetSavedReply{SavedReply: desk.SavedReply{Name: "fines", Text: "Dear Ada Byron"}})
-		s.do(ana, &desk.AddNote{Ticket: s.ingest(tutorAddress, "reference"), Text: "https://x.test/?a=ADA%40x.test&b=nada%40x.test"})
+func TestErasureReachesNoticesDraftsAndLinks(t *testing.T) {
+	const listed = "[published] [] [fines]"
+	s := newStoreAtLevel(t, desk.Level)
+	s.setStaffNotice("Call Ada Byron back")
+	s.do(byAdmin, &desk.SetFAQ{FAQ: desk.FAQ{Slug: "draft", Question: "Who?", Answer: "Ask Ada ~~Byron~~.", State: desk.FAQDraft}})
+	s.do(byAdmin, &desk.SetFAQ{FAQ: desk.FAQ{Slug: "published", Question: "Who?", Answer: "Ask Ada **Byron**.", State: desk.FAQPublished}})
+	s.do(byAdmin, &desk.SetSavedReply{SavedReply: desk.SavedReply{Name: "fines", Text: "Dear Ada Byron"}})
+	s.do(ana, &desk.AddNote{Ticket: s.ingest(tutorAddress, "reference"), Text: "https://x.test/?a=ADA%40x.test&b=nada%40x.test"})
 
-		review := s.erasePersonFully(adaByron).Review
-		if got := fmt.Sprint(review.FAQs, review.Departments, review.SharedReplies); got != listed {
-			t.Errorf("level %d: got %s listed, want %s", level, got, listed)
-		}
-		s.assertKept(true, "Ada **Byron**", "&b=nada%40x.test", "Dear Ada Byron")
-		s.assertKept(level == 16, "Call Ada Byron", "~~Byron~~", "=ADA%40")
-		s.assertKept(level != 16, "Call [redacted] back", "Ask [redacted] ~~[redacted]~~.")
+	review := s.erasePersonFully(adaByron).Review
+	if got := fmt.Sprint(review.FAQs, review.Departments, review.SharedReplies); got != listed {
+		t.Errorf("got %s listed, want %s", got, listed)
 	}
+	s.assertKept(true, "Ada **Byron**", "&b=nada%40x.test", "Dear Ada Byron")
+	s.assertKept(false, "Call Ada Byron", "~~Byron~~", "=ADA%40")
+	s.assertKept(true, "Call [redacted] back", "Ask [redacted] ~~[redacted]~~.")
 }
 
 func TestDepartmentCanBeSavedAfterErasureLengthensItsNotice(t *testing.T) {
@@ -52,21 +51,19 @@ func TestDepartmentCanBeSavedAfterErasureLengthensItsNotice(t *testing.T) {
 func TestErasureRecordsThatAuditLogNamesPerson(t *testing.T) {
 	for name, tc := range map[string]struct {
 		erase desk.Erase
-		level uint64
 		found bool
 	}{
-		"by name":      {desk.Erase{Person: desk.Person{Name: "Ada Byron"}}, desk.Level, true},
-		"by address":   {desk.Erase{Person: desk.Person{Email: "ada@x.test"}}, desk.Level, true},
-		"by number":    {desk.Erase{Ticket: 1}, desk.Level, true},
-		"another name": {desk.Erase{Person: desk.Person{Name: "Ada Byrons-Lee"}}, desk.Level, false},
-		"at level 16":  {desk.Erase{Ticket: 1}, 16, true},
+		"by name":      {desk.Erase{Person: desk.Person{Name: "Ada Byron"}}, true},
+		"by address":   {desk.Erase{Person: desk.Person{Email: "ada@x.test"}}, true},
+		"by number":    {desk.Erase{Ticket: 1}, true},
+		"another name": {desk.Erase{Person: desk.Person{Name: "Ada Byrons-Lee"}}, false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newStoreAtLevel(t, 16)
+			s := newStoreAtLevel(t, desk.Level)
 			s.receiveWithFile(0, "ada@x.test", "Ada Byron", "thesis")
-			s.do(byAdmin, &desk.SetFAQ{FAQ: desk.FAQ{Slug: "can-ada-byron-renew", Question: "Who?", Answer: "Yes", State: desk.FAQPublished}})
-			s.do(byAdmin, &desk.DeleteFAQ{Slug: "can-ada-byron-renew"})
-			s.do(byAdmin, &desk.RaiseLevel{Level: tc.level})
+			write(s.Store, func(tx desk.Tx) { // as deleting an FAQ did below level 17
+				desk.AppendAudit(tx, desk.AuditEntry{What: desk.AuditChanged, Of: "FAQ can-ada-byron-renew", How: desk.AuditRemoved})
+			})
 
 			x := tc.erase
 			s.view(byAdmin, func(r desk.Reader) {
@@ -79,7 +76,7 @@ func TestErasureRecordsThatAuditLogNamesPerson(t *testing.T) {
 			s.do(node, &desk.ContinueErasure{})
 
 			s.view(byAdmin, func(r desk.Reader) {
-				if got, want := must1(r.Erasure(1)).Kept.AuditLog, tc.found && tc.level > 16; got != want {
+				if got, want := must1(r.Erasure(1)).Kept.AuditLog, tc.found; got != want {
 					t.Errorf("got AuditLog %t, want %t", got, want)
 				}
 			})

@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 
-//go:build !quick
-
 package desk
 
 import (
@@ -23,14 +21,12 @@ func TestErasureIgnoresSpacing(t *testing.T) {
 		}
 
 		marks := regexp.MustCompile(`(?s)«(.*?)»`)
-		for _, level := range []uint64{Floor, Level} {
-			got := marks.ReplaceAllString(marked, "$1")
-			if p.recordFilter(level)(encode(nil, &ChatMessage{Text: got})) {
-				p.redactFrom(&got, level)
-			}
-			if want := marks.ReplaceAllString(marked, redactedMask); got != want {
-				t.Errorf("level %d: got %q, want %q", level, got, want)
-			}
+		got := marks.ReplaceAllString(marked, "$1")
+		if p.recordFilter()(encode(nil, &ChatMessage{Text: got})) {
+			p.redactFrom(&got)
+		}
+		if want := marks.ReplaceAllString(marked, redactedMask); got != want {
+			t.Errorf("got %q, want %q", got, want)
 		}
 	}
 
@@ -41,17 +37,16 @@ func TestErasureIgnoresSpacing(t *testing.T) {
 	}
 }
 
-func TestErasureFindsJoinedNameInLinkFromLevel17(t *testing.T) {
+func TestErasureFindsJoinedNameInLink(t *testing.T) {
 	const text = "See https://x.test/people/ann-lee?q=Ann+Lee"
 	p := Person{Name: "Ann Lee"}
 
-	for level, want := range map[uint64]string{Floor: text, level17: "See https://x.test/people/[redacted]?q=[redacted]"} {
-		got := text
-		if p.recordFilter(level)(encode(nil, &ChatMessage{Text: got})) {
-			p.redactFrom(&got, level)
-		}
-		if got != want {
-			t.Errorf("level %d: got %q, want %q", level, got, want)
-		}
+	const want = "See https://x.test/people/[redacted]?q=[redacted]"
+	got := text
+	if p.recordFilter()(encode(nil, &ChatMessage{Text: got})) {
+		p.redactFrom(&got)
+	}
+	if got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -50,7 +50,7 @@ func (x tableSearch) xmlEscaped() tableSearch {
 // person's own chats and tickets. The library's own content (finished FAQs, saved replies, texts for
 // patrons, staff) is left alone. New levels may only append, because an unfinished erasure stores its
 // index in this list.
-func searches(level uint64) []tableSearch {
+func searches() []tableSearch {
 	all := []tableSearch{
 		searchEach(500, false, (*eraser).scrubChat),
 		searchEach(500, false, (*eraser).scrubTicket),
@@ -92,17 +92,12 @@ func searches(level uint64) []tableSearch {
 		redactingSearch[QuestionText](500),
 	}
 	all = slices.Concat(all, slugSearches(), faqHistorySearches())
-
-	if featureEraseStaffNotices.enabledAt(level) {
-		all = append(all, searchEach(100, false, (*eraser).scrubStaffNotice))
-	}
-
-	return all
+	return append(all, searchEach(100, false, (*eraser).scrubStaffNotice))
 }
 
 // searchPage searches the next page of a table and reports whether there is more.
 func (r *eraser) searchPage() bool {
-	all := searches(r.meta.Level)
+	all := searches()
 	for r.work.Table < uint64(len(all)) {
 		if next := all[r.work.Table]; next.always || len(next.person(r.work.Person).SearchTerms()) > 0 {
 			break
@@ -117,7 +112,7 @@ func (r *eraser) searchPage() bool {
 	t := all[r.work.Table]
 	n := 0
 	r.person = t.person(r.work.Person)
-	mentions := r.person.recordFilter(r.meta.Level)
+	mentions := r.person.recordFilter()
 	var found [][]byte
 
 	for k, data := range r.tx.Scan(t.table, Range{After: r.work.From, Limit: t.pageSize}) {
@@ -268,11 +263,9 @@ func (r *eraser) scrubUnsentMail(m *MailOut, found bool) {
 	m.Named = slices.DeleteFunc(m.Named, r.person.hasAddress)
 	m.Redacted = true // its content goes once delivery has ended
 	put(r.state, m)
-	if r.has(featureRevisedMail) {
-		r.markMailRedacted(m)
-	}
+	r.markMailRedacted(m)
 
-	found = r.person.redactFrom(&m.LastError, r.meta.Level) || found
+	found = r.person.redactFrom(&m.LastError) || found
 	if found {
 		putRedacted(r, m)
 	}
@@ -329,11 +322,11 @@ func (r *eraser) scrubStaffNotice(d *Department) {
 // scrubImport redacts an import's file name, column headings, department names and error message.
 func (r *eraser) scrubImport(i *Import) {
 	p := r.work.Person
-	found := p.redactFrom(&i.Name, r.meta.Level)
-	found = p.redactFrom(&i.Failed, r.meta.Level) || found
+	found := p.redactFrom(&i.Name)
+	found = p.redactFrom(&i.Failed) || found
 	for _, fields := range [][]FieldValue{i.Columns, i.Departments} {
 		for n := range fields {
-			found = p.redactFrom(&fields[n].Name, r.meta.Level) || found
+			found = p.redactFrom(&fields[n].Name) || found
 		}
 	}
 
@@ -354,7 +347,7 @@ func tagSearch[T any, P recordPointer[T]]() tableSearch {
 
 // scrubEvent removes the person from the names of tags, the only text by staff that events contain.
 func (r *eraser) scrubEvent(e *Event) {
-	if (e.Kind == ChatTagged || e.Kind == ChatUntagged) && r.work.Person.redactFrom(&e.Value, r.meta.Level) {
+	if (e.Kind == ChatTagged || e.Kind == ChatUntagged) && r.work.Person.redactFrom(&e.Value) {
 		put(r.state, e)
 	}
 }

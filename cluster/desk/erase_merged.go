@@ -83,7 +83,7 @@ func (r *eraser) rescueEntries(t *Ticket, entries []*TicketEntry) {
 // messages that they may quote. Another patron who was waiting in t has their own thread opened.
 func (r *eraser) prepareRescue(t *Ticket) {
 	merges := r.work.patron().mergesWithOthers(r.tx, t)
-	if !r.has(featureEraseKeepsShared) || len(merges.tickets) == 0 {
+	if len(merges.tickets) == 0 {
 		return
 	}
 
@@ -134,7 +134,7 @@ func (r *eraser) copyEntry(e TicketEntry, to *Ticket) uint64 {
 	undelivered := func(o OpenReason) bool { return o.Kind == ReasonUndelivered && o.causedBy(&e) }
 	needsStaff := e.Mail == OutOutcomeUnknown || slices.ContainsFunc(r.loadTicket(e.Ticket).OpenFor, undelivered)
 
-	if m := r.mailOut(e.MailID); m != nil && m.isUnsent() && r.has(featureRevisedMail) {
+	if m := r.mailOut(e.MailID); m != nil && m.isUnsent() {
 		if containsAddress(e.Recipients, to.Email) && !containsAddress(m.To, to.Email) { // an earlier attempt reached them
 			e.Mail = OutSent
 		}

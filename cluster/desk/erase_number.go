@@ -169,7 +169,7 @@ func (r *eraser) searchForward(forward *Ticket) {
 
 // visitMentions calls visit for each record in a range that may mention r.person.
 func visitMentions[T any, P recordPointer[T]](r *eraser, in Range, visit func(P)) {
-	mentions := r.person.recordFilter(r.meta.Level)
+	mentions := r.person.recordFilter()
 	for _, x := range find[T, P](r.state, in) {
 		if mentions(encode(nil, x)) {
 			visit(x)

@@ -72,8 +72,8 @@ func (p Person) xmlEscaped() (out Person) {
 // hasAddress reports whether an address is the person's.
 func (p Person) hasAddress(addr string) bool { return sameAddress(addr, p.Email) || p.HasPhone(addr) }
 
-// matcher returns the matcher for the person's mentions at a feature level.
-func (p Person) matcher(level uint64) mask.Person {
+// matcher returns the matcher for the person's mentions.
+func (p Person) matcher() mask.Person {
 	return mask.Person{
 		Email:     p.Email,
 		Name:      p.Name,
@@ -82,19 +82,18 @@ func (p Person) matcher(level uint64) mask.Person {
 		Phones:    PhoneSpellings(p.Phone),
 		Inverted:  true,
 		WholeName: true,
-		Decoded:   featureEraseDecoded.enabledAt(level),
 	}
 }
 
 // recordFilter returns a function that reports whether an encoded record may mention the person.
-func (p Person) recordFilter(level uint64) func(data []byte) bool {
-	return p.matcher(level).Filter()
+func (p Person) recordFilter() func(data []byte) bool {
+	return p.matcher().Filter()
 }
 
 // redactFrom removes the person's address, number and name from a text, and reports whether it
 // contained any of them.
-func (p Person) redactFrom(text *string, level uint64) (found bool) {
-	*text, found = p.matcher(level).Redact(*text)
+func (p Person) redactFrom(text *string) (found bool) {
+	*text, found = p.matcher().Redact(*text)
 	return found
 }
 
@@ -107,7 +106,7 @@ func (p Person) redactFromEnd(text *string) (found bool) {
 
 // redactMentions removes the person from a record, and reports whether it mentioned them.
 func (p Person) redactMentions(src ReadTx, x record, level uint64) bool {
-	matcher := p.matcherFor(src, x, level)
+	matcher := p.matcherFor(src, x)
 	return p.redactWith(x, level, nil, func(text *string) (found bool) {
 		*text, found = matcher.Redact(*text)
 		return found
@@ -116,8 +115,8 @@ func (p Person) redactMentions(src ReadTx, x record, level uint64) bool {
 
 // matcherFor returns the matcher for a record. Where the patron's or sender's name differs from the
 // person's only in accents, it keeps that spelling: Hùng and Hưng are different people.
-func (p Person) matcherFor(src ReadTx, x record, level uint64) mask.Person {
-	matcher := p.matcher(level)
+func (p Person) matcherFor(src ReadTx, x record) mask.Person {
+	matcher := p.matcher()
 	if p.Name != "" && slices.ContainsFunc(namesOn(src, x), matcher.NearlyNamed) {
 		matcher.ExactName = true
 	}

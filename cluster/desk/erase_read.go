@@ -37,8 +37,6 @@ type ErasurePlan struct {
 	SoleOriginals []IrreplaceableOriginal
 
 	Mentions ErasureMentions
-
-	RecordsAuditLog bool // the feature level has ErasureKept.AuditLog
 }
 
 // ErasureReview lists what the erasure of a person keeps, although it may concern them.
@@ -66,8 +64,8 @@ type ErasureNearMatch struct {
 	Name   string
 }
 
-// PlanErasure returns what an erasure would remove and keep. For a person, it reads all records. At
-// every feature level, it returns an *OtherPatronsError for a number that is not one patron's alone.
+// PlanErasure returns what an erasure would remove and keep. For a person, it reads all records. It
+// returns an *OtherPatronsError for a number that is not one patron's alone.
 func (r Reader) PlanErasure(x *Erase) (ErasurePlan, error) {
 	if err := r.authorize(EraseRecords, AccessObject{}); err != nil {
 		return ErasurePlan{}, err
@@ -86,12 +84,7 @@ func (r Reader) PlanErasure(x *Erase) (ErasurePlan, error) {
 		return ErasurePlan{}, refusal
 	}
 
-	work := erasing{Person: x.Person}
-	if featureEraseKeepsShared.enabledAt(FeatureLevel(r.src)) {
-		work.Tickets = tickets
-		work.Contacts = contactsOf(r.src, tickets)
-	}
-
+	work := erasing{Person: x.Person, Tickets: tickets, Contacts: contactsOf(r.src, tickets)}
 	c := &erasureCounter{reader: r, src: r.src, person: x.Person, seen: map[uint64]bool{}, changed: map[uint64]uint64{}}
 	c.patron = work.patron()
 	if number != 0 {
@@ -105,12 +98,11 @@ func (r Reader) PlanErasure(x *Erase) (ErasurePlan, error) {
 	c.reviewJointEntries()
 	c.reviewAuditLog()
 	return ErasurePlan{
-		Tally:           c.tally,
-		Review:          c.review,
-		Inherited:       c.inherited,
-		SoleOriginals:   c.soleOriginals(),
-		Mentions:        c.mentions,
-		RecordsAuditLog: featureErasureNamesAudit.enabledAt(FeatureLevel(r.src)),
+		Tally:         c.tally,
+		Review:        c.review,
+		Inherited:     c.inherited,
+		SoleOriginals: c.soleOriginals(),
+		Mentions:      c.mentions,
 	}, nil
 }
 
@@ -288,7 +280,7 @@ func (c *erasureCounter) reviewJointEntries() {
 
 // addPerson counts the person's own chats and tickets, then mentions in other records.
 func (c *erasureCounter) addPerson() {
-	matcher := c.person.matcher(Level)
+	matcher := c.person.matcher()
 	var near []ErasureNearMatch
 
 	for chat := range each[Chat](c.src, Range{}) {
@@ -314,8 +306,8 @@ func (c *erasureCounter) addPerson() {
 // addSharedEntries counts the person's messages and mentions in other patrons' tickets, and lists the
 // files that are kept there.
 func (c *erasureCounter) addSharedEntries(level uint64) {
-	mayMention := c.person.recordFilter(level)
-	mayResemble := c.person.matcher(level).NearFilter()
+	mayMention := c.person.recordFilter()
+	mayResemble := c.person.matcher().NearFilter()
 	var quotedIn uint64 // the ticket whose later emails may quote the person
 
 	for e := range each[TicketEntry](c.src, Range{}) {
@@ -357,17 +349,14 @@ func (c *erasureCounter) addSharedEntries(level uint64) {
 }
 
 // addFAQs counts the drafts that mention the person, and lists the FAQs that keep a mention.
-func (c *erasureCounter) addFAQs(level uint64) {
+func (c *erasureCounter) addFAQs() {
 	for faq := range each[FAQ](c.src, Range{}) {
-		inSlug := c.person.inFAQSlug(faq, level)
-		found := c.person.redactFAQ(faq, level) || inSlug
-		scrubbed := found && faq.State == FAQDraft
-		if scrubbed {
+		inSlug := c.person.inFAQSlug(faq)
+		found := c.person.redactFAQ(faq) || inSlug
+		switch {
+		case found && faq.State == FAQDraft:
 			c.tally.Mentions++
-		}
-
-		missedAtLevel := level < Level && c.person.redactFAQ(faq, Level)
-		if (found && !scrubbed) || missedAtLevel {
+		case found:
 			c.review.FAQs = append(c.review.FAQs, faq.Slug)
 		}
 	}
@@ -386,8 +375,8 @@ func (c *erasureCounter) addMentions() {
 	countMentions(c, func(m *DirectMessage) (uint64, record) { return 0, m })
 	countMentions(c, func(d *AccountData) (uint64, record) { return 0, d })
 
-	c.addFAQs(level)
-	c.addFAQHistory(level)
+	c.addFAQs()
+	c.addFAQHistory()
 	c.addSharedEntries(level)
 
 	countMentions(c, func(faq *FAQ) (uint64, record) { return 0, &FAQ{Also: faq.Also} })
@@ -400,10 +389,8 @@ func (c *erasureCounter) addMentions() {
 	countMentions(c, func(b *faqBefore) (uint64, record) { return 0, &FAQ{Also: b.Was.Also} })
 	countMentions(c, func(i *Import) (uint64, record) { return 0, i })
 	countMentions(c, func(t *QuestionText) (uint64, record) { return 0, t })
-	if featureEraseStaffNotices.enabledAt(level) {
-		countMentions(c, func(d *Department) (uint64, record) { return 0, &Department{StaffNotice: d.StaffNotice} })
-	}
-	c.reviewLibraryTexts(level)
+	countMentions(c, func(d *Department) (uint64, record) { return 0, &Department{StaffNotice: d.StaffNotice} })
+	c.reviewLibraryTexts()
 }
 
 // countMentions counts the records of a table that mention the person. part returns the number of a
@@ -411,8 +398,8 @@ func (c *erasureCounter) addMentions() {
 // counted are skipped.
 func countMentions[T any, P recordPointer[T]](c *erasureCounter, part func(P) (of uint64, x record)) {
 	level := FeatureLevel(c.src)
-	mentions := c.person.recordFilter(level)
-	mayResemble := c.person.matcher(level).NearFilter()
+	mentions := c.person.recordFilter()
+	mayResemble := c.person.matcher().NearFilter()
 	for r := range each[T, P](c.src, Range{}) {
 		of, x := part(r)
 		if c.seen[of] {
@@ -425,7 +412,7 @@ func countMentions[T any, P recordPointer[T]](c *erasureCounter, part func(P) (o
 			continue
 		}
 
-		nearMatch := slices.ContainsFunc(namesOn(c.src, x), c.person.matcher(level).NearlyNamed)
+		nearMatch := slices.ContainsFunc(namesOn(c.src, x), c.person.matcher().NearlyNamed)
 		nearMatch = c.reviewRecord(of, x) || nearMatch
 		if !nearMatch || c.person.redactMentions(c.src, x, level) {
 			c.tally.Mentions++

@@ -29,7 +29,7 @@ type ErasureMention struct {
 // reports whether there are any of the latter. number is the record's chat or ticket, or 0.
 func (c *erasureCounter) reviewRecord(number uint64, x record) (similar bool) {
 	level := FeatureLevel(c.src)
-	matcher := c.person.matcherFor(c.src, x, level)
+	matcher := c.person.matcherFor(c.src, x)
 	kind := EraseTicket
 	if load[Chat](c.src, chatKey(number)) != nil {
 		kind = EraseChat
@@ -92,9 +92,9 @@ func (a *AuditEntry) mayName(p Person) bool {
 }
 
 // reviewLibraryTexts lists the saved replies and the departments whose texts mention the person.
-func (c *erasureCounter) reviewLibraryTexts(level uint64) {
-	mayMention := c.person.recordFilter(Level)
-	mentions := func(text string) bool { return mayMention([]byte(text)) && c.person.redactFrom(&text, Level) }
+func (c *erasureCounter) reviewLibraryTexts() {
+	mayMention := c.person.recordFilter()
+	mentions := func(text string) bool { return mayMention([]byte(text)) && c.person.redactFrom(&text) }
 
 	for reply := range each[SavedReply](c.src, Range{}) {
 		if !mentions(reply.Text) {
@@ -110,9 +110,6 @@ func (c *erasureCounter) reviewLibraryTexts(level uint64) {
 
 	for d := range each[Department](c.src, Range{}) {
 		texts := []string{d.Greeting, d.OfflineMessage, d.OutageNotice, d.UnansweredText, d.AfterChatText, d.FormIntro, d.ReceiptText, d.EmailFooter}
-		if !featureEraseStaffNotices.enabledAt(level) {
-			texts = append(texts, d.StaffNotice)
-		}
 		if slices.ContainsFunc(texts, mentions) {
 			c.review.Departments = append(c.review.Departments, d.ID)
 		}
@@ -122,7 +119,6 @@ func (c *erasureCounter) reviewLibraryTexts(level uint64) {
 // NamesContaining returns the value for Person.Except: the names of staff, other patrons and other senders
 // that contain the person's. It reads all chats and tickets, which is too slow for Apply.
 func (r Reader) NamesContaining(p Person) (string, error) {
-	level := FeatureLevel(r.src)
 	if err := r.authorize(EraseRecords, AccessObject{}); err != nil || p.Name == "" {
 		return "", err
 	}
@@ -149,7 +145,7 @@ func (r Reader) NamesContaining(p Person) (string, error) {
 		}
 	}
 
-	matcher := p.matcher(level)
+	matcher := p.matcher()
 	maps.DeleteFunc(names, func(name string, _ bool) bool { return !matcher.IsPartOf(name) })
 	return strings.Join(slices.Sorted(maps.Keys(names)), "\n"), nil
 }

@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 
-//go:build !quick
-
 package desk
 
 import "reflect"
@@ -158,5 +156,13 @@ func Insert(tx Tx, records ...any) {
 	for _, r := range records {
 		add(s, r.(record))
 	}
+	s.finish()
+}
+
+// AppendAudit adds an entry to the audit log.
+func AppendAudit(tx Tx, e AuditEntry) {
+	s := &state{tx: tx, meta: loadMeta(tx)}
+	s.now = s.meta.Last
+	s.appendAudit(e)
 	s.finish()
 }

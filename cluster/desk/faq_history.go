@@ -140,7 +140,7 @@ func (x *DeleteFAQHistory) apply(s *state) (Result, error) {
 		}
 	}
 
-	s.auditRemoval("history for " + s.faqAuditName(faq))
+	s.auditRemoval("history for " + faq.auditName())
 	return s.faqChanged(faq.Slug), nil
 }
 

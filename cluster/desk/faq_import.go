@@ -73,7 +73,7 @@ func (x *ImportFAQ) apply(s *state) (Result, error) {
 	if first := get[faqBefore](s, b.key()); first != nil { // the slug occurs twice in the import
 		b.Was = first.Was
 	}
-	if s.has(featureAuditFAQImports) && !s.hasFAQImport(x.Import) {
+	if !s.hasFAQImport(x.Import) {
 		s.auditChange(auditFAQImport)
 	}
 
@@ -117,10 +117,8 @@ func (x *UndoFAQImport) apply(s *state) (Result, error) {
 			continue
 		case s.authorizeFAQs(faq.Library) != nil: // the actor has left that library
 			return Result{}, refuseField(NotAllowed, FieldLibrary)
-		case b.Was.Slug == "" && s.has(featureAuditFAQImports):
-			s.discardFAQ(faq)
 		case b.Was.Slug == "":
-			s.removeFAQ(faq)
+			s.discardFAQ(faq)
 		default:
 			was := b.Was
 			was.Up = faq.Up
@@ -140,7 +138,7 @@ func (x *UndoFAQImport) apply(s *state) (Result, error) {
 	result.Value = ""
 	if s.hasFAQImport(x.Import) {
 		result.Value = ResultMore
-	} else if s.has(featureAuditFAQImports) {
+	} else {
 		s.auditRemoval(auditFAQImport)
 	}
 	return result, nil

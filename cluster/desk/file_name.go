@@ -20,7 +20,7 @@ func SafeFileName(name string) string {
 }
 
 // FileName is like SafeFileName, but also masks card numbers, and never returns "".
-func FileName(name string) string { return cleanFileName(flattenFileName(name), mask.Cards) }
+func FileName(name string) string { return storedFileName(flattenFileName(name)) }
 
 // pathPrefix matches the start of an absolute or explicitly relative path.
 var pathPrefix = regexp.MustCompile(`^(?:[A-Za-z]:|\.{1,2}|~)?[/\\]`)
@@ -41,10 +41,7 @@ func flattenFileName(name string) string {
 }
 
 // storedFileName is FileName for Apply, whose names a front end has flattened.
-func storedFileName(src ReadTx, name string) string {
-	level := FeatureLevel(src)
-	return cleanFileName(name, func(name string) (string, bool) { return maskCardsAt(level, "", name) })
-}
+func storedFileName(name string) string { return cleanFileName(name, mask.Cards) }
 
 // cleanFileName is storedFileName with a given rule for card numbers.
 func cleanFileName(name string, maskCards func(string) (string, bool)) string {

@@ -7,16 +7,16 @@ import "slices"
 // Level is the highest feature level that this binary supports. A change to what Apply does with
 // an existing command takes effect only once the desk has reached its level, so that all nodes
 // apply a log entry identically. feature_unreleased.go lists what changes above Floor.
-const Level = level17
+const Level = level18
 
 // Floor is the lowest feature level at which this binary runs, which is that of the previous
 // release. Records of a lower level must go through Migrate first.
-const Floor = level16
+const Floor = level17
 
 // The feature levels. Features can be added to a level until it is released.
 const (
-	level16 = 16
 	level17 = 17
+	level18 = 18
 )
 
 // RaiseLevel raises the desk's feature level once every node supports the new one. A node that

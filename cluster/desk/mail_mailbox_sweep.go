@@ -9,9 +9,6 @@ import (
 	"strconv"
 )
 
-// SweepsMailboxes reports whether the feature level lets the desk delete emails from mailboxes.
-func (r Reader) SweepsMailboxes() bool { return featureMailboxSweep.enabledAt(FeatureLevel(r.src)) }
-
 // LastErasure returns the ID of the newest erasure whose records are gone, or 0. Erasures finish in the
 // order of their IDs. Nodes only.
 func (r Reader) LastErasure() uint64 {
@@ -52,7 +49,6 @@ const (
 	SweepDone     SweepState = "done"
 	SweepPending  SweepState = "pending"
 	SweepDisabled SweepState = "disabled" // the account is disabled or unconfirmed
-	SweepUpgrade  SweepState = "upgrade"  // the feature level is too low
 )
 
 // ErasedMailbox is a mailbox's progress with an erasure.
@@ -72,8 +68,6 @@ func (r Reader) ErasedMailboxes(e *Erasure, accounts []*MailAccount) (out []Eras
 			state = SweepDone
 		case a.Off || a.Unconfirmed():
 			state = SweepDisabled
-		case !r.SweepsMailboxes():
-			state = SweepUpgrade
 		}
 
 		out = append(out, ErasedMailbox{Name: cmp.Or(a.Address, a.MailboxUser(), a.ID), State: state})

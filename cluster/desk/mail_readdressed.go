@@ -28,9 +28,6 @@ func (s *state) sentElsewhere(x *IngestMail, t *Ticket) bool {
 	if x.PassedOn {
 		return !s.sharesAddress(x, []string{t.Department})
 	}
-	if !s.has(featureReaddressedReplies) {
-		return false
-	}
 
 	// An ordinary reply goes to the department that wrote, even if the ticket has moved since.
 	past := s.departmentsOfThread(t)
@@ -41,7 +38,7 @@ func (s *state) sentElsewhere(x *IngestMail, t *Ticket) bool {
 // setDepartment moves a ticket to a department. The caller stores it.
 func (s *state) setDepartment(t *Ticket, department string) {
 	isNew := t.Department != department && !slices.Contains(t.FormerDepartments, t.Department)
-	if isNew && s.has(featureReaddressedReplies) {
+	if isNew {
 		t.FormerDepartments = append(slices.Clone(t.FormerDepartments), t.Department)
 	}
 
@@ -81,18 +78,14 @@ func (s *state) formerDepartments(t *Ticket) []string {
 func (s *state) sharesAddress(x *IngestMail, departments []string) bool {
 	accounts := find[MailAccount](s, Range{})
 	senderOf := func(department string) *MailAccount {
-		var scope MailScope
-		if s.has(featureReaddressedReplies) {
-			scope = mailScope(s.tx, department)
-		}
-		return departmentSender(accounts, scope, department)
+		return departmentSender(accounts, mailScope(s.tx, department), department)
 	}
 
 	addressee := senderOf(x.Department)
 	return slices.ContainsFunc(departments, func(department string) bool {
 		a := senderOf(department)
-		if a == nil || !s.has(featureReaddressedReplies) {
-			return a != nil && a.Address != "" && a == addressee
+		if a == nil {
+			return false
 		}
 
 		// A server may allow only one sender. An account without departments files its email under the

@@ -36,7 +36,7 @@ func (s *state) markMailRedacted(m *MailOut) {
 
 // isOutdated reports whether an email must be composed again before its next attempt.
 func (s *state) isOutdated(m *MailOut) bool {
-	return s.has(featureRevisedMail) && m.Redacted && !m.Revised &&
+	return m.Redacted && !m.Revised &&
 		loadOr(s.tx, &TicketEntry{Ticket: m.Ticket, N: m.Entry}).MailID == m.ID
 }
 

@@ -85,7 +85,7 @@ func TestRedactionCoversPendingTicket(t *testing.T) {
 }
 
 func TestMailRedactedBeforeTheUpgradeIsRevised(t *testing.T) {
-	s := newStoreAtLevel(t, 16)
+	s := newStoreAtLevel(t, desk.Level)
 	ticket := s.receiveMail(miaAddress, desk.AuthPass, []string{"cy@patron.test"}).Ticket
 	entry := s.do(ana, &desk.ReplyTicket{Ticket: ticket, Text: "The secret.", State: desk.TicketPending}).Entry
 	id := s.do(node, &desk.ComposeMail{Ticket: ticket, Entry: entry, MessageID: "<1@desk.test>", Body: []byte("The secret.")}).Mail
@@ -96,11 +96,10 @@ func TestMailRedactedBeforeTheUpgradeIsRevised(t *testing.T) {
 	s.do(node, claim)
 	s.do(node, deferral)
 	s.do(ana, &desk.RedactTicket{Ticket: ticket, Word: "secret"})
-	s.do(node, claim)
-	s.do(node, deferral)
+	edit(s.Store, func(m *desk.MailOut) { m.Body = []byte("The secret.") }) // level 16 kept it until delivery
 	s.assertWordsStored(true, "secret")
 
-	must(t, s.Admin(&desk.RaiseLevel{Level: 17}))
+	upgradeFrom(t, s.Store, 16)
 	if got := s.do(node, claim).Value; got != string(desk.OutDeferred) {
 		t.Errorf("got claim result %q, want deferred", got)
 	}

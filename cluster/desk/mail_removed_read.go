@@ -8,10 +8,10 @@ import (
 )
 
 // RemovedMail reports, for each record, whether the desk has erased or anonymised its email, so that the
-// mailbox's copy must go too. Below featureMailboxSweep, and in doubt, it reports false. Nodes only.
+// mailbox's copy must go too. In doubt, it reports false. Nodes only.
 func (r Reader) RemovedMail(records []*MailIn) []bool {
 	removed := make([]bool, len(records))
-	if !r.require(NodeOperations) || !r.SweepsMailboxes() {
+	if !r.require(NodeOperations) {
 		return removed
 	}
 

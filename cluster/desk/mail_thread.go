@@ -105,10 +105,6 @@ func (s *state) ownTicketIn(m ticketMatch, from string) *Ticket {
 
 // repliedTicket returns the ticket that an email certainly replies to, although it cannot join it, or 0.
 func (s *state) repliedTicket(x *IngestMail, m ticketMatch) uint64 {
-	if !s.has(featureInheritedOptOut) {
-		return 0
-	}
-
 	if m.ticket != nil {
 		if own := s.ownTicketIn(m, x.From); m.kind.strong() || own.HasParticipant(x.From) {
 			return own.Number

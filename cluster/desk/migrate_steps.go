@@ -59,7 +59,7 @@ func (s *state) migrateBatch() (more bool) {
 	// The order is that of Expire. Summaries need the entries, and an addition would postpone the
 	// deletion of a ticket's text.
 	return s.summarizeOldTickets() ||
-		s.sweepOld()+s.sweepOldTicketText() >= batchRecords ||
+		s.sweepOldRecords() >= batchRecords ||
 		s.findOldAdditions() >= batchRecords
 }
 

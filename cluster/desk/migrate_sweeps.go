@@ -6,6 +6,12 @@ import "slices"
 
 // Sweeps that apply today's retention rules to records from earlier feature levels, in batches.
 
+// sweepOldRecords continues the sweeps that delete what earlier levels kept too long. It returns the
+// number of records read.
+func (s *state) sweepOldRecords() int {
+	return s.sweepOld() + s.sweepOldTicketText() + s.sweepOldOptOuts()
+}
+
 // sweepOld removes the idempotency keys and email threading records of chats and tickets that were
 // masked before level 3. It returns the number of records read.
 func (s *state) sweepOld() int {
@@ -85,14 +91,10 @@ func (s *state) sweepOldTicketText() int {
 	})
 }
 
-// sweepOldOptOuts gives the tickets from before featureInheritedOptOut their Origin, where a record proves
+// sweepOldOptOuts gives the tickets from before level 17 their Origin, where a record proves
 // it, and deletes the text that masked ones have kept despite an opt-out. It returns the number of
 // records read.
 func (s *state) sweepOldOptOuts() int {
-	if !s.has(featureInheritedOptOut) {
-		return 0
-	}
-
 	// In ascending order, so a ticket's origin has been dealt with before it.
 	return sweepRecords(s, "opted-out-text", func(t *Ticket) (expired bool) {
 		if t.Origin == 0 {

@@ -55,8 +55,10 @@ func (s *state) personalText(r record) string {
 
 // expireLateAdditions masks the chats and tickets whose additions have expired. It returns the
 // number of records changed.
-func (s *state) expireLateAdditions() int {
-	n := s.findOldAdditions()
+func (s *state) expireLateAdditions() (n int) {
+	if !s.has(featureSweepsComplete) {
+		n = s.findOldAdditions()
+	}
 	if n >= batchRecords {
 		return n
 	}

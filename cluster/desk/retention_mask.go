@@ -32,21 +32,13 @@ func (s *state) maskLiveCards(text string) (string, bool) { return s.maskLiveFie
 
 // maskLiveField is like maskLiveCards for the value of a field with the given label.
 func (s *state) maskLiveField(label, text string) (string, bool) {
-	masked, found := maskCardsAt(s.meta.Level, label, text)
+	masked, found := mask.CardsInField(label, text)
 	if !found || settingOf(s.tx, KeepPaymentCardsSetting) == SettingOn {
 		return text, false
 	}
 
 	s.cardMasked = true
 	return masked, true
-}
-
-// maskCardsAt masks the common formats of payment cards by the rules of a feature level.
-func maskCardsAt(level uint64, label, text string) (string, bool) {
-	if !featureLabelledNumbers.enabledAt(level) {
-		return mask.LegacyCommonCards(text)
-	}
-	return mask.CardsInField(label, text)
 }
 
 // RemovePersonalData removes personal data from a question: addresses, numbers with four or more

@@ -9,7 +9,7 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// optOutDesk is a desk at level 16 with the ticket of an opted-out chat.
+// optOutDesk is a desk with the ticket of an opted-out chat.
 type optOutDesk struct {
 	*testStore
 	own uint64
@@ -54,6 +54,28 @@ func (s optOutDesk) lookUp(text string) (ticket, chat uint64) {
 	return ticket, chat
 }
 
+// maskAsAtLevel16 lets the retention period run out. At level 16, an opt-out covered only the chat's own
+// ticket, and not while that was merged.
+func (s optOutDesk) maskAsAtLevel16(chat uint64) {
+	setOptedOut := func(optedOut bool) {
+		edit(s.Store, func(c *desk.Chat) {
+			if c.Number == chat {
+				c.OptedOut = optedOut
+			}
+		})
+	}
+
+	merged := false
+	edit(s.Store, func(t *desk.Ticket) {
+		t.Origin = 0
+		merged = merged || t.Number == s.own && (t.Merged != 0 || len(t.Parts) > 0)
+	})
+
+	setOptedOut(!merged)
+	s.expireAfterDays(91)
+	setOptedOut(true)
+}
+
 func TestOlderTicketsInheritAnOptOutOnlyWithProof(t *testing.T) {
 	// Each history leaves "secret" to be deleted at level 17, and "spared" to be kept.
 	for name, history := range map[string]func(s optOutDesk){
@@ -92,7 +114,7 @@ func TestOlderTicketsInheritAnOptOutOnlyWithProof(t *testing.T) {
 	} {
 		for when, masked := range map[string]bool{"after masking": true, "before masking": false} {
 			t.Run(name+"/upgraded "+when, func(t *testing.T) {
-				s := optOutDesk{testStore: newStoreAtLevel(t, 16)}
+				s := optOutDesk{testStore: newStoreAtLevel(t, desk.Level)}
 				must(t, s.Connect("ana"))
 				patron := desk.PatronActor("private")
 				chat := s.do(patron, &desk.OpenChat{ID: "1", Department: "reference", Question: "Insolvency?", NoStore: true}).Chat
@@ -102,12 +124,11 @@ func TestOlderTicketsInheritAnOptOutOnlyWithProof(t *testing.T) {
 				history(s)
 				s.close(s.own)
 				if masked {
-					s.expireAfterDays(91)
+					s.maskAsAtLevel16(chat)
 				}
 				s.assertWordsStored(true, "secret", "spared")
 
-				must(t, s.Admin(&desk.RaiseLevel{Level: 17}))
-				s.expireAfterDays(0)
+				upgradeFrom(t, s.Store, 16)
 				s.assertWordsStored(!masked, "secret")
 				if !masked {
 					s.expireAfterDays(91)

@@ -20,7 +20,7 @@ import (
 //	MsgID   string   `text:"id"`       // may be derived from a name
 //
 // A tag that is new on an existing field names the feature level from which it applies, as in
-// "words,17".
+// "words,18".
 //
 // Erasure removes mentions of a person from all of these except single addresses, which identify
 // the record's owner. Retention clears names and addresses, and masks personal data in free text.
@@ -79,7 +79,7 @@ func (s *shape) eachText(v reflect.Value, level uint64, f func(textKind, reflect
 // redact removes the person from all texts in a record, or only from some kinds, and reports
 // whether they were mentioned.
 func (p Person) redact(r record, level uint64, only ...textKind) bool {
-	return p.redactWith(r, level, only, func(text *string) bool { return p.redactFrom(text, level) })
+	return p.redactWith(r, level, only, func(text *string) bool { return p.redactFrom(text) })
 }
 
 // rewriteWords applies rewrite to the free text in a record, and reports whether any of it changed.

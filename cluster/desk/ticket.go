@@ -479,9 +479,6 @@ func (s *state) newTicket(t Ticket) *Ticket {
 	if t.Subject == "" {
 		t.Subject = "?"
 	}
-	if !s.has(featureInheritedOptOut) {
-		t.Origin = 0
-	}
 
 	t.LeftAs = TicketOpen
 	t.LeftAt = s.now

@@ -250,7 +250,7 @@ func (s *state) admitHeldEntry(t *Ticket, e *TicketEntry) (Result, error) {
 		return Result{}, refuseField(Busy, FieldCc)
 	default:
 		own.addCc([]string{e.Email})
-		e.NewSender = s.has(featureNewSenderOmitsCc) && own.tracksOmittedCc()
+		e.NewSender = own.tracksOmittedCc()
 	}
 
 	e.Held = NotHeld

@@ -261,7 +261,7 @@ func (s *state) addTags(t *Ticket, d *Department, tags []string) error {
 		if !d.allowsTag(tag) {
 			return refuseField(Invalid, FieldTag)
 		}
-		if !s.repeatsTag(d, t.Tags, tag) {
+		if !d.repeatsTag(t.Tags, tag) {
 			t.Tags = append(t.Tags, d.CurrentTag(tag))
 		}
 	}
@@ -349,7 +349,7 @@ func (x *SetTicketRequester) apply(s *state) (Result, error) {
 
 	old := t.Email
 	result := s.setRequester(t, cmp.Or(x.Name, t.Name), cmp.Or(x.Email, t.Email))
-	if s.has(featureUnseenLines) && !sameAddress(old, t.Email) {
+	if !sameAddress(old, t.Email) {
 		if chat := get[Chat](s, chatKey(t.Chat)); chat != nil {
 			s.withholdUnseen(chat)
 			put(s, chat)

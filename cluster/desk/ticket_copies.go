@@ -243,7 +243,7 @@ func entryFiles(src ReadTx, e *TicketEntry) (files []EntryFile) {
 	for i, f := range e.Files {
 		if source := e.FileSource(i); source.Hash != "" {
 			files = append(files, EntryFile{
-				Entry: ref, N: uint64(i + 1), Name: storedFileName(src, f.Name), Size: f.Size, source: source, container: f.isContainer(),
+				Entry: ref, N: uint64(i + 1), Name: storedFileName(f.Name), Size: f.Size, source: source, container: f.isContainer(),
 			})
 		}
 	}

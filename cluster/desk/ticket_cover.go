@@ -259,6 +259,3 @@ func (s *state) undoAssignment(t *Ticket, to, department, keptFor string) Result
 	t.KeptFor = keptFor
 	return result.and(s.updateState(t))
 }
-
-// CanUndoAssignment reports whether the desk's feature level includes AssignTicket.Undo.
-func (r Reader) CanUndoAssignment() bool { return featureUndoRestores.enabledAt(FeatureLevel(r.src)) }

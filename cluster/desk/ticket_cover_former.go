@@ -63,7 +63,7 @@ func (s *state) worksWithoutShifts(p *Staff, duty *Duty) bool {
 
 // countReply adds an entry to its author's Duty.Replies, if it is a new reply.
 func (s *state) countReply(e *TicketEntry) {
-	if !s.has(featureFormerRotaStaff) || !s.isNewReply(e) {
+	if !s.isNewReply(e) {
 		return
 	}
 

@@ -94,11 +94,6 @@ func TestFormerRotaMemberKeepsTickets(t *testing.T) {
 			s.assertAssignee(c.want)
 		})
 	}
-
-	s := newFormerRotaDesk(t, 16)
-	s.reply()
-	s.patronWrites()
-	s.assertAssignee("ben")
 }
 
 func TestFormerRotaMemberStopsReplying(t *testing.T) {

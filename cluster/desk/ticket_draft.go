@@ -322,7 +322,7 @@ func (x *SaveDraft) apply(s *state) (Result, error) {
 		return Result{Seq: d.Version, Ticket: t.Number}, nil
 	}
 
-	keepsLines := x.Text != "" && x.Text == d.Text() && s.has(featureKeptDraftLines)
+	keepsLines := x.Text != "" && x.Text == d.Text()
 	if !keepsLines {
 		d.setText(x.Text)
 	}

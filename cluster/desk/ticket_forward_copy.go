@@ -115,7 +115,7 @@ func entryItems(src ReadTx, t *Ticket, e *TicketEntry) (items []ForwardItem) {
 
 	for i, f := range e.Files {
 		if from := e.FileSource(i); from.Hash != "" && f.Size > 0 {
-			items = append(items, message.fileItem(uint64(i+1), CopiedFile{storedFileName(src, f.Name), f.Type, f.Size, from.Hash, from.Part}))
+			items = append(items, message.fileItem(uint64(i+1), CopiedFile{storedFileName(f.Name), f.Type, f.Size, from.Hash, from.Part}))
 		}
 	}
 	for i, id := range loadOr(src, &attachments{Ticket: e.Ticket, Entry: e.N}).Files {

@@ -100,11 +100,9 @@ func (x *MergeTickets) apply(s *state) (Result, error) {
 	t.setState(TicketClosed, s.now)
 	t.Merged = into.Number
 	t.Parts = nil
-	if s.has(featureUndoRestores) {
-		effect.Own.After = restingOf(t)
-		effect.Target.After = restingOf(into)
-		t.Merge = effect
-	}
+	effect.Own.After = restingOf(t)
+	effect.Target.After = restingOf(into)
+	t.Merge = effect
 
 	s.addSystemEntry(t, merged, "", into.Number)
 	announced := s.emitTicket(t, Event{Kind: TicketChanged, Staff: s.staffActor(), Value: ValueMerged, Ref: into.Number})
@@ -154,7 +152,7 @@ func (s *state) carryOwner(t, into *Ticket) {
 		s.assign(into, t.Assignee, "")
 	}
 
-	if s.has(featureUndoRestores) && (into.Assignee != "" || into.KeptFor != keptFor) {
+	if into.Assignee != "" || into.KeptFor != keptFor {
 		into.CarriedOwner = carriedOwner{From: t.Number, Assignee: true, Owner: keptFor == ""}
 	}
 }

@@ -21,7 +21,7 @@ func (s *state) carryValues(t, into *Ticket) {
 
 	for _, tag := range tags {
 		allowed := len(d.Tags) == 0 || slices.Contains(d.Tags, d.CurrentTag(tag))
-		if allowed && !s.repeatsTag(d, into.Tags, tag) && len(into.Tags) < MaxTags {
+		if allowed && !d.repeatsTag(into.Tags, tag) && len(into.Tags) < MaxTags {
 			into.Tags = append(slices.Clone(into.Tags), tag)
 			t.CarriedTags = append(t.CarriedTags, tag)
 		}

@@ -5,7 +5,6 @@ package desk_test
 import (
 	"fmt"
 	"testing"
-	"time"
 
 	"refdesk/cluster/desk"
 )
@@ -55,32 +54,4 @@ func TestMergeCarriesTagsAndFields(t *testing.T) {
 			})
 		})
 	}
-}
-
-func TestLevel16NeitherRestoresNorReportsMerge(t *testing.T) {
-	s := newStoreAtLevel(t, 16)
-	hook := desk.Webhook{
-		ID: "crm", Kind: desk.WebhookJSON, Host: "crm.test", Sealed: []byte("sealed"), Types: []desk.WebhookType{desk.TicketClosedType},
-	}
-	must(t, s.Admin(&desk.AddWebhook{Webhook: hook}))
-	for range 2 {
-		s.do(ana, &desk.OpenTicket{Department: "reference", Subject: "Atlas", Email: "bea@patron.test"})
-	}
-
-	s.do(ana, &desk.AssignTicket{Ticket: 1})
-	s.do(ana, &desk.SnoozeTicket{Ticket: 2, Until: s.Now().Add(time.Hour)})
-	s.do(ana, &desk.MergeTickets{Ticket: 2, Into: 1})
-	s.do(ana, &desk.UnmergeTicket{Ticket: 2})
-
-	if got := s.ticketNumber(1).Assignee; got != "ana" {
-		t.Errorf("the target's assignee = %q, want ana", got)
-	}
-	if got := s.ticketNumber(2).SnoozedUntil; got != 0 {
-		t.Errorf("snoozed until %v, want no snooze", got)
-	}
-	s.view(desk.NodeActor("n0"), func(r desk.Reader) {
-		if w, err := r.Webhook("crm"); err != nil || w.Waiting != 0 {
-			t.Errorf("got %+v, %v, want no message", w, err)
-		}
-	})
 }

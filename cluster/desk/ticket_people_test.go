@@ -210,14 +210,3 @@ func TestMergedTicketDefaultsToPatronAnsweredLast(t *testing.T) {
 	s.do(ana, &desk.MergeTickets{Ticket: second, Into: first})
 	s.expectPeople(first, "bea@patron.test", "+col@patron.test")
 }
-
-func TestNewSenderUnticksNoCcAtLevel16(t *testing.T) {
-	s := newStoreAtLevel(t, 16)
-	n := s.receiveMail("bea@patron.test", desk.AuthPass, []string{"cy@patron.test"}).Ticket
-	held := s.receiveMail("bea@home.test", desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
-	s.do(ana, &desk.AcceptHeldEntry{Ticket: n, Entry: held.Entry})
-
-	s.view(ana, func(r desk.Reader) {
-		assertStrings(t, "recipients", r.DefaultReplyRecipients(must1(r.Ticket(n))), "bea@patron.test", "cy@patron.test", "bea@home.test")
-	})
-}

@@ -19,7 +19,7 @@ const quietMailTTL = 72 * time.Hour
 // needsOnlyEmail reports whether a chat needs nothing more from staff once its unread messages are
 // emailed.
 func (s *state) needsOnlyEmail(chat *Chat, messages []*ChatMessage) bool {
-	if !s.tracksDisplay(chat) || !s.hasReadStaffMessage(chat) {
+	if !chat.tracksDisplay() || !s.hasReadStaffMessage(chat) {
 		return false
 	}
 

@@ -176,7 +176,7 @@ func webhookType(e *Event) WebhookType {
 // isRedundantClose reports whether an event closes a ticket without news for webhooks. Spam either
 // arrived as such and was never announced, or MarkSpam reports it with an event of its own.
 func (s *state) isRedundantClose(e *Event) bool {
-	if e.Kind != TicketChanged || e.Value != ValueState || !s.has(featureClosingWebhooks) {
+	if e.Kind != TicketChanged || e.Value != ValueState {
 		return false
 	}
 	return e.Ticket == s.reclosing || loadOr(s.tx, &Ticket{Number: e.Ticket}).Spam
@@ -200,9 +200,7 @@ func (s *state) notifyWebhooks(e *Event) {
 // notifyClosed queues ticket.closed for the event, numbered seq, that merged t or marked it as spam. The
 // caller omits it if t was closed already, as a quiet ticket always is.
 func (s *state) notifyClosed(t *Ticket, seq uint64) {
-	if s.has(featureClosingWebhooks) {
-		s.queueForSubscribers(&Event{Seq: seq, Ticket: t.Number, Department: t.Department}, TicketClosedType)
-	}
+	s.queueForSubscribers(&Event{Seq: seq, Ticket: t.Number, Department: t.Department}, TicketClosedType)
 }
 
 func (s *state) queueForSubscribers(e *Event, typ WebhookType) {

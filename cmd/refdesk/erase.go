@@ -85,7 +85,6 @@ func runErase(ctx context.Context, in *invocation) error {
 		return err
 	}
 
-	r.Review.AuditLog = r.Review.AuditLog || found.InAuditLog // below level 17, the erasure does not record it
 	if *asJSON {
 		return in.printJSON(r)
 	}

@@ -22,11 +22,7 @@ func printErasedMailboxes(w io.Writer, mailboxes []adminapi.ErasedMailbox) {
 func formatErasedMailboxes(mailboxes []adminapi.ErasedMailbox) string {
 	var unfinished []string
 	for _, m := range mailboxes {
-		switch m.State {
-		case desk.SweepDone:
-		case desk.SweepUpgrade:
-			unfinished = append(unfinished, m.Name+" pending until the upgrade is complete")
-		default:
+		if m.State != desk.SweepDone {
 			unfinished = append(unfinished, m.Name+" "+string(m.State))
 		}
 	}

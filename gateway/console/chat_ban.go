@@ -18,14 +18,11 @@ const varBanAddress = "ip"
 // sharedAddressWarning completes a sentence about blocking an IP address.
 const sharedAddressWarning = "may shut out everyone who shares it, such as a whole school or the library's own Wi-Fi"
 
-func banFields(s *formView) []Field {
-	fields := []Field{{Var: varWhy, Label: "Reason (saved as a note)", Type: TextSingle}}
-	if !s.r.HasBrowserBans() {
-		return fields
+func banFields(*formView) []Field {
+	return []Field{
+		{Var: varWhy, Label: "Reason (saved as a note)", Type: TextSingle},
+		{Var: varBanAddress, Label: "Also block their IP address, which " + sharedAddressWarning, Type: Boolean, Values: []string{"0"}},
 	}
-
-	label := "Also block their IP address, which " + sharedAddressWarning
-	return append(fields, Field{Var: varBanAddress, Label: label, Type: Boolean, Values: []string{"0"}})
 }
 
 func readBanForm(inv *invocation, v formValues) string {
@@ -45,16 +42,14 @@ func banPatron(cc *commandContext, inv invocation) Response {
 		}
 	}
 
-	optional := get(cc, desk.Reader.HasBrowserBans)
 	text := "Chat %d is closed, and the patron is banned for 24 hours."
-	switch {
-	case optional && inv.banAddress:
+	if inv.banAddress {
 		text += " Blocking their IP address " + sharedAddressWarning + "."
-	case optional:
+	} else {
 		text += " The ban covers their browser, not their IP address."
 	}
 
-	ban := &desk.BanPatron{Chat: inv.chat, Why: why, Address: optional && inv.banAddress}
+	ban := &desk.BanPatron{Chat: inv.chat, Why: why, Address: inv.banAddress}
 	response, ok := cc.try(inv, ban, "Not banned")
 	if !ok {
 		if ban.Address && response.Refused != nil && response.Refused.Code == desk.Ended {

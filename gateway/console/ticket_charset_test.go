@@ -11,30 +11,26 @@ import (
 )
 
 func TestEntryTextMentionsAssumedCharset(t *testing.T) {
-	for level, want := range map[uint64]string{
-		16:         "mia@example.org: £5?",
-		desk.Level: "mia@example.org: £5?\n(" + wording.CharsetAssumed + ")",
-	} {
-		s := desktest.NewStoreAt(level)
-		if err := s.ConsortiumAt(level); err != nil {
-			t.Fatal(err)
-		}
+	want := "mia@example.org: £5?\n(" + wording.CharsetAssumed + ")"
+	s := desktest.NewCurrentStore()
+	if err := s.Consortium(); err != nil {
+		t.Fatal(err)
+	}
 
-		node := desk.NodeActor("n0")
-		result, err := s.Do(t.Context(), desk.Request{Actor: node, Command: &desk.IngestMail{
-			Group: "north", Department: "north", DedupeKey: "a", Kind: desk.MailHuman, Auth: desk.AuthPass,
-			From: "mia@example.org", Subject: "Fee", Text: "£5?", CharsetAssumed: true,
-		}})
-		if err != nil {
-			t.Fatal(err)
-		}
+	node := desk.NodeActor("n0")
+	result, err := s.Do(t.Context(), desk.Request{Actor: node, Command: &desk.IngestMail{
+		Group: "north", Department: "north", DedupeKey: "a", Kind: desk.MailHuman, Auth: desk.AuthPass,
+		From: "mia@example.org", Subject: "Fee", Text: "£5?", CharsetAssumed: true,
+	}})
+	if err != nil {
+		t.Fatal(err)
+	}
 
-		e, err := desk.Read(t.Context(), s, node, func(r desk.Reader) (*desk.TicketEntry, error) { return r.Entry(result.Ticket, 1) })
-		if err != nil {
-			t.Fatal(err)
-		}
-		if got := entryText(e, "nils", nil); got != want {
-			t.Errorf("level %d: got %q, want %q", level, got, want)
-		}
+	e, err := desk.Read(t.Context(), s, node, func(r desk.Reader) (*desk.TicketEntry, error) { return r.Entry(result.Ticket, 1) })
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := entryText(e, "nils", nil); got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -10,10 +10,6 @@ func TestEditsReachDraftAfterCc(t *testing.T) {
 		"sally@t2 (corrects a): Downstairs.; sally@t2: !reply": "| Downstairs.\n    | On the left.",
 		"sally@t2 (retracts b): -; sally@t2: !reply":           "| Upstairs.\n    | Send it",
 	})
-
-	old := newScriptRunnerAt(t, 16)
-	old.assertTalk(openChatAndTicket+setup+"sally@t2 (corrects a): Downstairs.", "If your draft has the old text")
-	old.assertTalk("sally@t2: !reply", "Upstairs.")
 }
 
 func TestEditsSayWhatStaysInTicket(t *testing.T) {

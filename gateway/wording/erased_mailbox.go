@@ -12,8 +12,6 @@ func ErasedMailbox(m desk.ErasedMailbox) string {
 		return "Any erased emails have been deleted from the mailbox " + m.Name + ". Those that another ticket keeps remain."
 	case desk.SweepDisabled:
 		return pending + "The desk does that once its mail account is enabled and confirmed."
-	case desk.SweepUpgrade:
-		return pending + "The desk does that once the upgrade is complete."
 	}
 	return pending + "That usually takes a minute; refdesk status shows any failure."
 }

@@ -109,9 +109,6 @@ type ErasurePreview struct {
 	InLog   bool // there are no records, but the Raft log has the person
 	Uploads int  // see desk.Reader.CountErasedUploads
 
-	InAuditLog      bool // an entry there may name the person
-	RecordsAuditLog bool // see desk.ErasurePlan
-
 	Warning string // names the tickets and original emails that would be erased although they may be another patron's
 
 	Mentions *desk.ErasureMentions // nil if there are none
@@ -161,8 +158,6 @@ func (m Manager) ReviewErasure(
 		p.Mentions = &plan.Mentions
 	}
 	p.Tally = plan.Tally
-	p.InAuditLog = len(plan.Review.Audit) > 0
-	p.RecordsAuditLog = plan.RecordsAuditLog
 	p.Warning = strings.TrimSpace(inheritedWarning(plan.Inherited) + wording.SoleOriginalsAtRisk(plan.SoleOriginals))
 	p.Uploads, err = read(ctx, m, desk.Reader.CountErasedUploads, x)
 	return p, keptItems(plan.Review), err

@@ -40,15 +40,7 @@ func (o Ops) undoTicket(ctx context.Context, c Change, item changedTicket, seen 
 		return &desk.Error{Code: desk.Conflict, Field: desk.FieldTicket}
 	}
 
-	restoresCover, err := desk.Get(ctx, o.Store, o.Actor, desk.Reader.CanUndoAssignment)
-	if err != nil {
-		return err
-	}
-	if !restoresCover {
-		item.before.keptFor = ""
-	}
-
-	for i, command := range c.reverse(item, t, seen, restoresCover) {
+	for i, command := range c.reverse(item, t, seen) {
 		_, err := o.Commit(ctx, fmt.Sprintf("%d-%d", item.number, i), command)
 		if i > 0 && refusal(err) != nil {
 			return nil // the change itself is undone, but the ticket must stay open
@@ -72,10 +64,10 @@ func (o Ops) undoTag(ctx context.Context, c Change, number uint64) error {
 
 // reverse returns the command that undoes the change to one ticket, followed by those that undo its
 // side effects. t is the ticket as it is now.
-func (c Change) reverse(item changedTicket, t *desk.Ticket, seen uint64, restoresCover bool) (commands []desk.Command) {
+func (c Change) reverse(item changedTicket, t *desk.Ticket, seen uint64) (commands []desk.Command) {
 	n := item.number
 	before := item.before
-	assign := &desk.AssignTicket{Ticket: n, To: before.assignee, Department: before.department, Undo: restoresCover, KeptFor: before.keptFor}
+	assign := &desk.AssignTicket{Ticket: n, To: before.assignee, Department: before.department, Undo: true, KeptFor: before.keptFor}
 
 	switch c.Action {
 	case Merged:
@@ -106,7 +98,7 @@ func (c Change) reverse(item changedTicket, t *desk.Ticket, seen uint64, restore
 		commands = append(commands, &desk.MarkSpam{Ticket: n, Seen: seen})
 	case before.snooze != 0:
 		commands = append(commands, &desk.SnoozeTicket{Ticket: n, Until: before.snooze, Seen: seen})
-		if c.Action == Assigned && restoresCover && before.keptFor == "" && before.assignee != "" {
+		if c.Action == Assigned && before.keptFor == "" && before.assignee != "" {
 			commands = append(commands, assign) // a deputy may have got it while it was open
 		}
 	case c.Action == Snoozed:

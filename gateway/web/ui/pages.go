@@ -69,7 +69,6 @@ type ChatPage struct {
 	Titles     bool     // record the title of the referring page
 	Parameters []string // query parameters to keep in the referring page's URL
 	Mail       bool     // the desk can email a transcript
-	Unseen     bool     // the desk emails messages that the patron has not seen
 	Inline     bool     // embedded in a page, not in the floating panel
 	FAQs       bool     // the department's patrons can read at least one FAQ
 	ButtonText string   // see desk.Widget.Text

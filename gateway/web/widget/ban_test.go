@@ -16,26 +16,21 @@ import (
 	"refdesk/gateway/web"
 )
 
-// A ban covers the patron's browser and, on request, their IP address unless it is shared. Below feature
-// level 17 it needs no request.
+// A ban covers the patron's browser and, on request, their IP address unless it is shared.
 func TestBan(t *testing.T) {
 	for name, c := range map[string]struct {
-		level      uint64
 		from       string
 		out, spare []string
 	}{
-		"IPv4":                              {desk.Floor, "198.51.100.7", []string{"198.51.100.7"}, []string{"198.51.100.8"}},
-		"IPv6":                              {desk.Floor, "2001:db8:1:2::7", []string{"2001:db8:1:2:a:b:c:d"}, []string{"2001:db8:1:3::7"}},
-		"NAT64":                             {desk.Floor, "64:ff9b::198.51.100.7", []string{"64:ff9b::198.51.100.7"}, []string{"64:ff9b::198.51.100.8"}},
-		"a campus":                          {desk.Floor, "192.0.2.7", nil, []string{"192.0.2.7"}},
-		"a proxy that doesn't say for whom": {desk.Floor, "", nil, []string{""}},
-		"by default":                        {desk.Level, "198.51.100.7", nil, []string{"198.51.100.7"}},
-		"on request":                        {desk.Level, "198.51.100.7", []string{"198.51.100.7"}, []string{"198.51.100.8"}},
-		"on request at a campus":            {desk.Level, "192.0.2.7", nil, []string{"192.0.2.7"}},
+		"IPv4":                              {"198.51.100.7", []string{"198.51.100.7"}, []string{"198.51.100.8"}},
+		"IPv6":                              {"2001:db8:1:2::7", []string{"2001:db8:1:2:a:b:c:d"}, []string{"2001:db8:1:3::7"}},
+		"NAT64":                             {"64:ff9b::198.51.100.7", []string{"64:ff9b::198.51.100.7"}, []string{"64:ff9b::198.51.100.8"}},
+		"a campus":                          {"192.0.2.7", nil, []string{"192.0.2.7"}},
+		"a proxy that doesn't say for whom": {"", nil, []string{""}},
+		"by default":                        {"198.51.100.7", nil, []string{"198.51.100.7"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			h := newTestDesk(t, options{
-				level:  c.level,
 				limits: Limits{Chats: 1000, ChatEvery: time.Millisecond},
 				frame: func(c *web.Config) {
 					c.TrustedProxies, c.CampusNetworks = []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}, []netip.Prefix{netip.MustParsePrefix("192.0.2.0/24")}
@@ -53,7 +48,7 @@ func TestBan(t *testing.T) {
 			token := newToken()
 			open(c.from, token)
 			h.as("ana", &desk.ClaimChat{Chat: 1})
-			h.as("ana", &desk.BanPatron{Chat: 1, Why: "insults", Address: strings.HasPrefix(name, "on request")})
+			h.as("ana", &desk.BanPatron{Chat: 1, Why: "insults", Address: name != "by default"})
 			if a := h.call("POST", "/api/v1/chats/1/messages", token, obj{"id": "m1", "text": "and more"}, func(r *http.Request) { r.Header.Set("X-Forwarded-For", c.from) }); a.status != 409 || a.code() != web.CodeChatClosed {
 				t.Errorf("they go on: %d %s", a.status, a.body)
 			}
@@ -92,7 +87,7 @@ func TestBan(t *testing.T) {
 
 // Bans from before feature level 5 cover the patron's network.
 func TestNetworkBanStillApplies(t *testing.T) {
-	h := newTestDesk(t, options{level: desk.Floor})
+	h := newTestDesk(t, options{})
 	s := h.services[0]
 	from := func(ip string) *http.Request {
 		r := httptest.NewRequestWithContext(t.Context(), post, "/api/v1/chats", nil)
@@ -102,7 +97,7 @@ func TestNetworkBanStillApplies(t *testing.T) {
 
 	h.open("Where are the maps?")
 	h.as("ana", &desk.ClaimChat{Chat: 1})
-	h.as("ana", &desk.BanPatron{Chat: 1, Why: "insults"})
+	h.as("ana", &desk.BanPatron{Chat: 1, Why: "insults", Address: true})
 	if err := h.asNode(&desk.BanNetwork{Chat: 1, Mark: s.clientIPOf(from("198.51.100.7")).network.String()}); err != nil {
 		t.Fatal(err)
 	}

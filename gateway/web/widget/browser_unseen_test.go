@@ -109,12 +109,3 @@ func TestBrowserUnseenAnswerIsEmailed(t *testing.T) {
 		})
 	}
 }
-
-func TestChatPageReportsQuestionOnlyFromLevel17(t *testing.T) {
-	for level, want := range map[uint64]string{16: `"mailsUnseen":false`, desk.Level: `"mailsUnseen":true`} {
-		page := newTestDesk(t, options{level: level}).call(get, "/chat/reference", "", nil)
-		if !strings.Contains(strings.ReplaceAll(string(page.body), " ", ""), want) {
-			t.Errorf("level %d: got a chat page without %s", level, want)
-		}
-	}
-}

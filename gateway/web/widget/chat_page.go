@@ -50,9 +50,8 @@ func (s *Service) chatPage(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 
-	var unseen, suspended bool
+	var suspended bool
 	err = s.store.View(r.Context(), desk.Actor{}, func(rd desk.Reader) error {
-		unseen = rd.MailsUnseenMessages()
 		suspended = rd.LibraryMailDisabled(v.ID)
 		return nil
 	})
@@ -76,7 +75,6 @@ func (s *Service) chatPage(w http.ResponseWriter, r *http.Request) error {
 		Inline:      r.URL.Query().Get("embed") == "inline",
 		ButtonText:  v.widget.Text,
 		Mail:        !s.cfg.Mailer.IsMailStalled() && !suspended && !v.noTranscripts,
-		Unseen:      unseen,
 		Titles:      s.titles.Load(),
 		Parameters:  parameters,
 		Lang:        frame.Locale,

@@ -164,14 +164,9 @@ func (p retentionPolicy) otherData(library *desk.Library, departments []desk.Dep
 }
 
 func (p retentionPolicy) optOut() []string {
-	exceptions := "kept.optout.merged"
-	if p.rd.InheritsOptOut() {
-		exceptions = "kept.optout.later"
-	}
-
 	return []string{
 		p.fill("kept.optout") + " " + p.fill("kept.unanswered"),
-		p.optOutMail() + " " + p.fill(exceptions),
+		p.optOutMail() + " " + p.fill("kept.optout.later"),
 	}
 }
 

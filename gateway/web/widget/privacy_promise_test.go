@@ -20,29 +20,28 @@ import (
 // promiseChecks has the checks for each text of "What we keep". A check reads its periods from the page,
 // and compares them with what the desk stores as time passes.
 var promiseChecks = map[string][]func(*promise){
-	"kept.chats":         {checkChats, checkMail, checkFiles},
-	"kept.none":          {checkUnstoredDepartment},
-	"kept.of":            {checkOtherDepartment},
-	"kept.longer":        {checkChatsKeptLonger},
-	"kept.optout":        {checkOptOut},
-	"kept.optout.mail":   {checkOptOutTicket},
-	"kept.optout.later":  {checkOptOutAfterMerge},
-	"kept.optout.merged": {checkMergedOptOutTicket, checkOptOutFollowUps},
-	"kept.unanswered":    {checkUnansweredChat},
-	"kept.mail.only":     {checkMail, checkFiles},
-	"kept.closing":       {checkAutoClose},
-	"kept.sms":           {checkSMS},
-	"kept.searches":      {checkSearches},
-	"kept.bans":          {checkBans},
-	"kept.questions":     {checkRecordedQuestions},
-	"kept.name":          {checkNameRemoved},
-	"kept.name.older":    {checkOlderNames},
-	"kept.rest":          {checkRemainingText},
-	"kept.readers":       {checkReaders},
-	"kept.shared":        {checkSharedDepartment},
-	"kept.partners":      {checkPartners},
-	"kept.else":          {checkIPAddress}, // and TestBrowserStoresNothingBeforeChat
-	"kept.ask":           {checkExportAndErasure},
+	"kept.chats":        {checkChats, checkMail, checkFiles},
+	"kept.none":         {checkUnstoredDepartment},
+	"kept.of":           {checkOtherDepartment},
+	"kept.longer":       {checkChatsKeptLonger},
+	"kept.optout":       {checkOptOut},
+	"kept.optout.mail":  {checkOptOutTicket},
+	"kept.optout.later": {checkOptOutAfterMerge},
+	"kept.unanswered":   {checkUnansweredChat},
+	"kept.mail.only":    {checkMail, checkFiles},
+	"kept.closing":      {checkAutoClose},
+	"kept.sms":          {checkSMS},
+	"kept.searches":     {checkSearches},
+	"kept.bans":         {checkBans},
+	"kept.questions":    {checkRecordedQuestions},
+	"kept.name":         {checkNameRemoved},
+	"kept.name.older":   {checkOlderNames},
+	"kept.rest":         {checkRemainingText},
+	"kept.readers":      {checkReaders},
+	"kept.shared":       {checkSharedDepartment},
+	"kept.partners":     {checkPartners},
+	"kept.else":         {checkIPAddress}, // and TestBrowserStoresNothingBeforeChat
+	"kept.ask":          {checkExportAndErasure},
 
 	"kept.invite": nil, // TestBrowserInvitation
 
@@ -62,7 +61,6 @@ var promiseChecks = map[string][]func(*promise){
 // promiseSettings are the desks on which the page differs.
 var promiseSettings = []struct {
 	name    string
-	level   uint64
 	oldDesk string
 	setUp   func(*promise)
 	only    string // check only the texts with this prefix
@@ -96,7 +94,6 @@ var promiseSettings = []struct {
 			ID: "north", Name: "North desk", Default: true, AnsweredBy: []string{"digital"},
 		}}))
 	}},
-	{name: "level 16", level: 16, only: "kept.optout", setUp: func(*promise) {}},
 	{name: "upgraded from level 6", oldDesk: "masked_ticket", only: "kept.name.older", setUp: func(*promise) {}},
 }
 
@@ -104,7 +101,7 @@ func TestPrivacyPageMatchesTheDesk(t *testing.T) {
 	shown := map[string]bool{}
 	for _, settings := range promiseSettings {
 		newPromise := func(t *testing.T) *promise {
-			p := &promise{testDesk: newTestDesk(t, options{level: settings.level, oldDesk: settings.oldDesk})}
+			p := &promise{testDesk: newTestDesk(t, options{oldDesk: settings.oldDesk})}
 			settings.setUp(p)
 			p.forgetDepartments()
 			p.text = html.UnescapeString(string(p.call("GET", "/privacy", "", nil).body))
@@ -335,14 +332,6 @@ func checkOptOutTicket(p *promise) {
 	p.assertKeptFor(p.period("period"), patronTopic)
 }
 
-func checkMergedOptOutTicket(p *promise) {
-	own := p.as("ana", &desk.OpenTicket{Chat: p.endedChat(true)}).Ticket
-	other := p.as("ana", &desk.OpenTicket{Department: "reference", Text: "Maps?", Email: patronEmail}).Ticket
-	p.as("ana", &desk.MergeTickets{Ticket: own, Into: other})
-	p.closeTicket(other)
-	p.assertKeptFor(p.period("period"), patronTopic)
-}
-
 func checkOptOutAfterMerge(p *promise) {
 	own := p.as("ana", &desk.OpenTicket{Chat: p.endedChat(true)}).Ticket
 	other := p.as("ana", &desk.OpenTicket{Department: "reference", Text: "Maps?", Email: patronEmail}).Ticket
@@ -351,35 +340,6 @@ func checkOptOutAfterMerge(p *promise) {
 	p.closeTicket(other)
 	p.assertKeptFor(p.period("period"), "Globes?")
 	p.assertStored(false, patronTopic)
-}
-
-// checkOptOutFollowUps covers a split message, a look-up ticket and a late reply.
-func checkOptOutFollowUps(p *promise) {
-	ticket := p.as("ana", &desk.OpenTicket{Chat: p.endedChat(true)}).Ticket
-	reply := func(text string) desk.Result {
-		return p.do(desk.NodeActor("n0"), &desk.IngestMail{
-			Group: "help", Department: "reference", DedupeKey: desktest.FileHash(text), Kind: desk.MailHuman, Auth: desk.AuthPass, Silent: true,
-			From: patronEmail, Text: text, BodyHash: desktest.FileHash(text),
-			Candidates: []desk.MailCandidate{{Kind: desk.ByToken, Ticket: ticket}},
-		})
-	}
-	p.closeTicket(p.as("ana", &desk.SplitTicket{Ticket: ticket, Entry: reply("Globes?").Entry}).Ticket)
-	p.closeTicket(ticket)
-
-	missed := p.do(desk.PatronActor("p2"), &desk.OpenChat{ID: "q", Department: "reference", Question: "Hello?", NoStore: true}).Chat
-	p.do(desk.PatronActor("p2"), &desk.LeaveChat{Chat: missed})
-	lookUp := p.as("ana", &desk.ContactPatron{Chat: missed, Email: "other@patron.example", Text: "Atlases?"}).Ticket
-	mail := p.do(desk.NodeActor("n0"), &desk.ComposeMail{Ticket: lookUp, Entry: 2, MessageID: "<a@library.example>", Body: []byte("x")}).Mail
-	p.closeTicket(lookUp)
-	p.pass(time.Minute)
-	p.must(p.asNode(&desk.ClaimMail{ID: mail}))
-	p.must(p.asNode(&desk.MailSent{ID: mail, Term: p.store.Term}))
-
-	const late = 30 * oneDay
-	p.pass(late - p.elapsed)
-	p.closeTicket(reply("Charts?").Ticket)
-	p.assertKeptFor(p.period("period"), "Globes?", "Atlases?")
-	p.assertKeptFor(late+p.period("period"), "Charts?")
 }
 
 func checkUnansweredChat(p *promise) {

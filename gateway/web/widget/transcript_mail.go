@@ -53,12 +53,7 @@ func (s *Service) mailTranscript(r *http.Request, p patron, body transcriptReque
 		return err
 	}
 
-	replaceable, err := desk.Get(r.Context(), s.store, p.actor(), desk.Reader.ReplacesTranscriptLinks)
-	if err != nil {
-		return err
-	}
-
-	l, err := s.transcriptMail(r.Context(), p.chat, email, replaceable)
+	l, err := s.transcriptMail(r.Context(), p.chat, email)
 	if err != nil {
 		return err
 	}
@@ -74,7 +69,7 @@ func (s *Service) mailTranscript(r *http.Request, p patron, body transcriptReque
 		return web.Throttled(24*time.Hour, "This address has reached its daily email limit.")
 	case errors.Is(err, &desk.Error{Code: desk.Invalid}):
 		return web.Invalid("email", "Email can't be sent to this address.")
-	case err != nil || !replaceable:
+	case err != nil:
 		return err
 	}
 
@@ -85,7 +80,7 @@ func (s *Service) mailTranscript(r *http.Request, p patron, body transcriptReque
 
 // transcriptMail composes the transcript email. It contains the chat number and a link, but no
 // messages.
-func (s *Service) transcriptMail(ctx context.Context, number uint64, email string, replaceable bool) (desk.SystemMail, error) {
+func (s *Service) transcriptMail(ctx context.Context, number uint64, email string) (desk.SystemMail, error) {
 	chat, library, err := s.readChatAndLibrary(ctx, desk.NodeActor(s.cfg.Node), number)
 	if err != nil {
 		return desk.SystemMail{}, err
@@ -99,9 +94,7 @@ func (s *Service) transcriptMail(ctx context.Context, number uint64, email strin
 	texts := s.server.Pages().Language(locale).Mail
 	id := strconv.FormatUint(number, 10)
 	link := transcriptLink{until: s.cfg.Now().Add(transcriptTTL), chat: number, fingerprint: chatFingerprint(chat), locale: locale}
-	if replaceable {
-		link.id = desk.TranscriptLinkID(chat, email)
-	}
+	link.id = desk.TranscriptLinkID(chat, email)
 	url := s.publicURL(transcriptPath + link.sign(s.cfg.Links))
 
 	return desk.SystemMail{

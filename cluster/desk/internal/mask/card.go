@@ -115,9 +115,3 @@ func luhn(n string) bool {
 
 	return sum%10 == 0
 }
-
-// LegacyCommonCards is Cards before featureLabelledNumbers. It ignores labels.
-func LegacyCommonCards(text string) (string, bool) {
-	cards := findCards(text)
-	return replaceSpans(text, cards, Card), len(cards) > 0
-}

@@ -8,7 +8,8 @@ import (
 	"strings"
 )
 
-// This file finds the mentions that markup or percent-encoding hides; see Person.Decoded.
+// This file finds the mentions that markup or percent-encoding hides, such as "Ada **Byron**",
+// "ada%40example.org" and a URL's "Ada+Byron".
 
 var (
 	// Like localPartBefore and domainAfter, these detect that a match is only part of a longer address.
@@ -21,8 +22,8 @@ var (
 	percentEscape  = regexp.MustCompile(`%[[:xdigit:]]{2}`)
 )
 
-// findDecoded returns the mentions in a text as it is written, as it is shown, and as a URL reads.
-func (p Person) findDecoded(text string) []span {
+// findMentions returns the mentions in a text as it is written, as it is shown, and as a URL reads.
+func (p Person) findMentions(text string) []span {
 	found := p.findWhole(text)
 	p = p.withoutShortCard()
 
@@ -103,7 +104,7 @@ func (p Person) findPercentEncoded(text string) []span {
 	return slices.DeleteFunc(found, func(s span) bool { return !strings.Contains(text[max(0, s.from-len("%20")):s.to], "%") })
 }
 
-// alsoDecoded extends a filter to what findDecoded can find.
+// alsoDecoded extends a filter to what findMentions can find.
 func (p Person) alsoDecoded(filter func(data []byte) bool) func(data []byte) bool {
 	joinedInLinks := p.joinedInLinksFilter()
 	return func(data []byte) bool {

@@ -12,7 +12,7 @@ import (
 
 var ada = Person{
 	Name: "Ada Byron", Email: "ada_b@example.org", Card: "4821", Others: "Mary Ada Byron",
-	Inverted: true, WholeName: true, Decoded: true,
+	Inverted: true, WholeName: true,
 }
 
 // eraseAda redacts a text as an erasure does: only if the filter accepts its record.

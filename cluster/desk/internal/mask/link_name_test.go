@@ -42,12 +42,3 @@ func TestJoinedNameOutsideLinkPathStays(t *testing.T) {
 		}
 	}
 }
-
-func TestJoinedNameStaysUnlessDecoded(t *testing.T) {
-	const text = "https://x.test/ada-byron?q=Ada+Byron"
-	literal := ada
-	literal.Decoded = false
-	if got, _ := literal.Redact(text); got != text || literal.Filter()([]byte(text)) {
-		t.Errorf("got %q, want it unchanged and its record skipped", got)
-	}
-}

@@ -120,17 +120,15 @@ func (p Person) nearFilter() func(data []byte) bool {
 func (p Person) Similar(text string) (out []string) {
 	_, kept := p.findNameAndCard(text)
 	_, near := p.findNearForms(text)
-	if p.Decoded && stripMarkup(text) != text {
+	if stripMarkup(text) != text {
 		shown := readMarkup(text)
 		_, longer := p.withoutShortCard().findNameAndCard(shown.text)
 		for _, s := range longer {
 			kept = append(kept, span{shown.sources[s.from].from, shown.sources[s.to-1].to})
 		}
 	}
-	if p.Decoded {
-		_, joined := p.findJoinedInLinks(text)
-		near = append(near, joined...)
-	}
+	_, joined := p.findJoinedInLinks(text)
+	near = append(near, joined...)
 
 	covered := p.findMentions(text)
 	for _, s := range append(kept, near...) {

@@ -19,7 +19,6 @@ type Person struct {
 	WholeName         bool     // keep doubtful matches, and remove unmistakable near forms; see Similar
 	Others            string   // other people's names that WholeName keeps, one per line
 	Inverted          bool     // also find "Byron, Ada" for "Ada Byron", and the reverse
-	Decoded           bool     // also find "Ada **Byron**", "ada%40example.org" and a URL's "Ada+Byron"
 }
 
 // These match neighbouring text that makes an email address part of a longer one.
@@ -47,13 +46,6 @@ func (p Person) Find(text string) (found []Match) {
 		}
 	}
 	return found
-}
-
-func (p Person) findMentions(text string) []span {
-	if p.Decoded {
-		return p.findDecoded(text)
-	}
-	return p.findLiteral(text)
 }
 
 func (p Person) findLiteral(text string) []span {
@@ -87,10 +79,7 @@ func (p Person) NearlyNamed(name string) bool {
 // Filter returns a function that reports whether an encoded record may mention the person. It ignores
 // word boundaries, because a length prefix can look like a letter.
 func (p Person) Filter() func(data []byte) bool {
-	if p.Decoded {
-		return p.alsoDecoded(p.prefiltered(p.filter()))
-	}
-	return p.prefiltered(p.filter())
+	return p.alsoDecoded(p.prefiltered(p.filter()))
 }
 
 func (p Person) filter() func(data []byte) bool {

@@ -53,8 +53,6 @@ type ErasePreview struct {
 	InLog bool `json:"in_log"`
 	// Uploads describes the uploaded import files that would be discarded, if there are any.
 	Uploads string `json:"uploads,omitempty"`
-	// InAuditLog is set if an entry of the audit log may name the person.
-	InAuditLog bool `json:"in_audit_log,omitempty"`
 	// Kept describes what would stay although it may concern the person.
 	Kept []string `json:"kept,omitempty"`
 	// Warning names what would be erased although it may be another patron's.
@@ -127,7 +125,6 @@ func (s *Server) countErasure(ctx context.Context, a EraseArgs, report jobs.Repo
 
 	preview := ErasePreview{EraseTally: EraseTally(p.Tally), InLog: p.InLog, Uploads: adminops.DescribeErasedUploads(p.Uploads)}
 	preview.Warning = p.Warning
-	preview.InAuditLog = p.InAuditLog
 	for _, item := range kept {
 		preview.Kept = append(preview.Kept, item.Text)
 	}

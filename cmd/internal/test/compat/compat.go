@@ -35,8 +35,9 @@ const (
 	ThirteenthRelease = "32034c9328de7c90d794c5081a9c3ca417593a67" // 0.13.0
 	FourteenthRelease = "b0a0db87deb04f7ef934f5feff5f3e78da74c863" // 0.14.0
 	FifteenthRelease  = "caff3c37b81c113475f4d340efac4564ffdbbd05" // 0.15.0
+	SixteenthRelease  = "efed95b3c1404f860091b0e06193d173baf08469" // 0.16.0
 
-	LastRelease = FifteenthRelease
+	LastRelease = SixteenthRelease
 )
 
 // Release is a version from which desks must be able to upgrade.
@@ -63,6 +64,7 @@ func Releases() []Release {
 		{ThirteenthRelease, 14},
 		{FourteenthRelease, 15},
 		{FifteenthRelease, 16},
+		{SixteenthRelease, 17},
 	}
 }
 

@@ -26,28 +26,33 @@ var (
 	//go:embed testdata/history.go.txt
 	historyMain string
 
+	//go:embed testdata/upgrade.go.txt
+	upgradeMain string
+
 	deskCount = flag.Uint64("desks", 6, "number of random old desks for each feature level that the tests of Migrate convert")
 )
 
-// These types have copies in testdata/history.go.txt.
+// These types have copies in testdata/history.go.txt and testdata/upgrade.go.txt.
 type (
 	historyRequest struct {
-		Seed, Level uint64
-		Length      int
+		Seed, Level, NodeLevel uint64
+		Length                 int
 	}
 
 	history struct {
-		Rows, Raised map[desksim.Row][]byte
-		Rest         []logEntry
+		Rows map[desksim.Row][]byte
+		Rest []logEntry
 	}
 
 	digestOutcome struct{ Reply, Digest []byte }
 )
 
-// TestMigrateAgreesWithOldUpgrade compares Migrate with the RaiseLevel of 0.15.0, on random desks of
-// every lower level. Migration steps call today's rules, so a change of those can alter their results.
+// TestMigrateAgreesWithOldUpgrade compares Migrate with the last release's upgrade, on random desks of
+// every level below desk.Floor. Migration steps call today's rules, so a change of those can alter their
+// results.
 func TestMigrateAgreesWithOldUpgrade(t *testing.T) {
-	p := historyProbe(t)
+	old := programOf(t, FifteenthRelease, historyMain)
+	last := programOf(t, LastRelease, upgradeMain)
 
 	for level := uint64(1); level < desk.Floor; level++ {
 		t.Run(fmt.Sprint("level ", level), func(t *testing.T) {
@@ -55,7 +60,10 @@ func TestMigrateAgreesWithOldUpgrade(t *testing.T) {
 			for i := range *deskCount {
 				seed := level*1000 + i
 				var h history
-				p.call(t, "raise", historyRequest{Seed: seed, Level: level, Length: logLength}, &h)
+				old.call(t, "desk", historyRequest{Seed: seed, Level: level, NodeLevel: desk.Floor, Length: logLength}, &h)
+
+				var want map[desksim.Row][]byte
+				last.call(t, "upgrade", h, &want)
 
 				state := loadRows(t, h.Rows)
 				if got := desk.FeatureLevel(state); got != level {
@@ -64,8 +72,8 @@ func TestMigrateAgreesWithOldUpgrade(t *testing.T) {
 
 				migrate(t, state)
 				expireAll(t, state)
-				if diff := diffRows(t, h.Raised, dumpRows(state)); diff != "" {
-					t.Fatalf("seed %d (-0.15.0 +Migrate):\n%s", seed, diff)
+				if diff := diffRows(t, want, dumpRows(state)); diff != "" {
+					t.Fatalf("seed %d (-release +Migrate):\n%s", seed, diff)
 				}
 				if err := compareDigest(state); err != nil {
 					t.Fatalf("seed %d: %v", seed, err)
@@ -78,12 +86,13 @@ func TestMigrateAgreesWithOldUpgrade(t *testing.T) {
 // TestMixedNodesAgreeOnConvertedData is like TestMixedNodesAgree, but starts from converted desks,
 // whose records have shapes that no command at desk.Floor produces.
 func TestMixedNodesAgreeOnConvertedData(t *testing.T) {
-	p := historyProbe(t)
+	old := programOf(t, FifteenthRelease, historyMain)
+	last := programOf(t, LastRelease, upgradeMain)
 
 	for i := range *deskCount * 5 {
 		seed := 3*i + 1 // these logs begin below the release's level
 		var h history
-		p.call(t, "split", historyRequest{Seed: seed, Length: logLength}, &h)
+		old.call(t, "split", historyRequest{Seed: seed, Length: logLength}, &h)
 
 		state := loadRows(t, h.Rows)
 		if level := desk.FeatureLevel(state); level == 0 || level >= desk.Floor || len(h.Rest) == 0 {
@@ -92,7 +101,7 @@ func TestMixedNodesAgreeOnConvertedData(t *testing.T) {
 		migrate(t, state)
 
 		var want []digestOutcome
-		p.call(t, "continue", history{Rows: dumpRows(state), Rest: h.Rest}, &want)
+		last.call(t, "continue", history{Rows: dumpRows(state), Rest: h.Rest}, &want)
 
 		for n, entry := range h.Rest {
 			envelope, err := desk.DecodeEnvelope(entry.Data)
@@ -119,23 +128,23 @@ func TestMixedNodesAgreeOnConvertedData(t *testing.T) {
 	}
 }
 
-// historyProbe builds testdata/history.go.txt, or finds it in the cache.
-func historyProbe(t *testing.T) probe {
+// programOf compiles a main package against a release, or finds the result in the cache.
+func programOf(t *testing.T, commit, main string) probe {
 	testenv.Integration(t)
-	if !HasCommit(repository, FifteenthRelease) {
-		t.Skipf("needs commit %.7s in the git history", FifteenthRelease)
+	if !HasCommit(repository, commit) {
+		t.Skipf("needs commit %.7s in the git history", commit)
 	}
 
-	hash := sha256.Sum256([]byte(historyMain))
-	path, err := cached(fmt.Sprintf("%s-history-%x", FifteenthRelease, hash[:8]), func(workDir, binary string) error {
-		source, err := Unpack(repository, FifteenthRelease, workDir)
+	hash := sha256.Sum256([]byte(main))
+	path, err := cached(fmt.Sprintf("%s-program-%x", commit, hash[:8]), func(workDir, binary string) error {
+		source, err := Unpack(repository, commit, workDir)
 		if err != nil {
 			return err
 		}
-		if err := os.WriteFile(filepath.Join(source, "cmd/history.go"), []byte(historyMain), 0o600); err != nil {
+		if err := os.WriteFile(filepath.Join(source, "cmd/program.go"), []byte(main), 0o600); err != nil {
 			return err
 		}
-		return Compile(source, "cmd/history.go", binary)
+		return Compile(source, "cmd/program.go", binary)
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -153,7 +162,7 @@ func migrate(t *testing.T, state *desktest.Memory) {
 	}
 }
 
-// expireAll applies today's retention rules. 0.15.0 can't run its sweeps without them.
+// expireAll applies today's retention rules. The last release can't run its sweeps without them.
 func expireAll(t *testing.T, state *desktest.Memory) {
 	t.Helper()
 	request := desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.Expire{}}
@@ -199,10 +208,7 @@ func diffRows(t *testing.T, want, got map[desksim.Row][]byte) (diff string) {
 	rows := maps.Clone(want)
 	maps.Copy(rows, got)
 	for _, row := range slices.DeleteFunc(sortedRows(rows), func(r desksim.Row) bool { return r.Table == "event" }) {
-		// Migrate looks for late additions before Expire has removed some of them. Masking a record
-		// once more is harmless.
-		extraAddition := row.Table == "late-addition" && want[row] == nil
-		if bytes.Equal(want[row], got[row]) || extraAddition {
+		if bytes.Equal(want[row], got[row]) {
 			continue
 		}
 		if d := cmp.Diff(result{Writes: want}.record(t, row), result{Writes: got}.record(t, row), compareUnexported, ignoreDigest); d != "" {

@@ -115,6 +115,10 @@ func (n fieldNames) add(kind, field, was string) {
 
 // renamedSince returns the fields that a release knows by other names.
 func renamedSince(commit string) fieldNames {
+	if commit == SixteenthRelease {
+		return fieldNames{}
+	}
+
 	// These were renamed after 0.15.0.
 	names := fieldNames{
 		"BackupStatus": {"Dir": "Place"},

@@ -17,13 +17,13 @@ import (
 )
 
 // convertedReleases are the first and the last release whose desks are converted.
-var convertedReleases = map[string]string{"0.1.0": compat.FirstRelease, "0.14.0": compat.FourteenthRelease}
+var convertedReleases = map[string]string{"0.1.0": compat.FirstRelease, "0.15.0": compat.FifteenthRelease}
 
 // Phrases of the messages about a conversion.
 const (
 	unchangedPhrase = "Nothing has changed"
 	installedPhrase = "installed the converted database"
-	startOldPhrase  = "Start the old release or 0.15.0 once"
+	startOldPhrase  = "Start the old release or 0.16.0 once"
 )
 
 // A desk that is stopped or killed under load loses no acknowledged message in its conversion.
@@ -145,13 +145,13 @@ func TestConversionRefused(t *testing.T) {
 		hold    bool
 	}{
 		{
-			name: "hold", hold: true, phrases: []string{"hold", "0.15.0"},
+			name: "hold", hold: true, phrases: []string{"hold", "0.16.0"},
 			prepare: func(d *oldDesk) { d.shutDown(0) },
 		},
 		{
-			name: "0.15.0 held at an older level", hold: true, phrases: []string{"hold"},
+			name: "0.16.0 held at an older level", hold: true, phrases: []string{"hold"},
 			prepare: func(d *oldDesk) {
-				d.release = releaseBinary(d.t, compat.FifteenthRelease)
+				d.release = releaseBinary(d.t, compat.LastRelease)
 				d.rollBack()
 				d.shutDown(0)
 			},
@@ -181,7 +181,7 @@ func TestConversionRefused(t *testing.T) {
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			t.Parallel()
-			d := newOldDesk(t, compat.FourteenthRelease, 1)
+			d := newOldDesk(t, compat.FifteenthRelease, 1)
 			if tc.hold {
 				d.setHold(0, true)
 			}
@@ -204,7 +204,7 @@ func TestConversionRefused(t *testing.T) {
 func TestConversionWaits(t *testing.T) {
 	testenv.Integration(t)
 	t.Parallel()
-	d := newOldDesk(t, compat.FourteenthRelease, 3)
+	d := newOldDesk(t, compat.FifteenthRelease, 3)
 
 	t.Log("one node waits while the others serve")
 	d.restartWith(d.current, 0)
@@ -256,11 +256,11 @@ func TestConversionAcceptsRefusalAfterKill(t *testing.T) {
 	}
 }
 
-// The log of a young desk of 0.15.0 begins below Floor, so a newer node cannot replay it.
+// The log of a young desk of 0.16.0 begins below Floor, so a newer node cannot replay it.
 func TestJoinWaitsUntilYoungDeskIsUpgraded(t *testing.T) {
 	testenv.Integration(t)
 	t.Parallel()
-	d := newOldDesk(t, compat.FifteenthRelease, 1)
+	d := newOldDesk(t, compat.LastRelease, 1)
 	joiner := (&trial{rig: d.rig}).newcomer("late")
 
 	output := &watched{want: "Waiting for an up-to-date copy", seen: make(chan struct{})}

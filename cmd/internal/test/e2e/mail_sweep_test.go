@@ -105,12 +105,12 @@ func (g *sweepRig) importSkipped(warning string) {
 func TestSweepAfterUpgradeAndFailover(t *testing.T) {
 	testenv.Integration(t)
 	t.Parallel()
-	g := newSweepRig(t, 3, releaseBinary(t, compat.FifteenthRelease))
+	g := newSweepRig(t, 3, releaseBinary(t, compat.LastRelease))
 	g.write("ann", "bob", "cy", "dee")
 	g.waitDone("ann bob cy dee")
 	g.erase(0, "ann")
 
-	t.Log("on hold, nothing is deleted")
+	t.Log("the sweep goes on while the desk is on hold")
 	hold := filepath.Join(filepath.Dir(g.nodes[0].file), "hold")
 	mustSucceed(t, os.WriteFile(hold, nil, 0o600))
 	g.program = binary(t)
@@ -119,17 +119,8 @@ func TestSweepAfterUpgradeAndFailover(t *testing.T) {
 		g.ensureRunning(i)
 	}
 
-	if out := g.erase(0, "bob"); !strings.Contains(out, "once the upgrade is complete") {
-		t.Errorf("got %q, want the state of the mailbox", out)
-	}
+	g.erase(0, "bob")
 	g.write("eve")
-	g.waitDone("ann bob cy dee eve")
-	g.waitListed(0, "desk pending until the upgrade is complete")
-
-	t.Log("the sweep starts with the feature level")
-	mustSucceed(t, os.Remove(hold))
-	g.shutDown(0)
-	g.ensureRunning(0)
 	g.waitDone("cy dee eve")
 	g.waitListed(0, "done")
 

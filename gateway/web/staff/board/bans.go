@@ -22,8 +22,6 @@ type bansData struct {
 	Rows   []banRow
 	Paging session.Paging
 	Campus string // networks exempt from IP bans
-
-	OnRequest bool // a ban covers the IP address only if staff ask for that
 }
 
 // BansPage handles GET /bans, which lists the bans in the libraries that the user leads.
@@ -31,7 +29,6 @@ func (b *Board) BansPage(w http.ResponseWriter, r *http.Request, who *session.Id
 	data := bansData{Campus: b.FormatCampusNetworks()}
 	page := session.Page{Title: "Bans", Section: "/bans", Data: &data}
 	return b.Show(w, r, who, "bans", page, func(rd desk.Reader) error {
-		data.OnRequest = rd.HasBrowserBans()
 		bans, paging := session.Paginate(r, "/bans", "page", rd.Bans(b.Now()), session.PageSize)
 		data.Paging = paging
 		for _, ban := range bans {

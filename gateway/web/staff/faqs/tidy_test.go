@@ -9,7 +9,6 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/desktest"
 	"refdesk/gateway/web/staff/internal/stafftest"
 	"refdesk/gateway/web/webtest"
 )
@@ -127,18 +126,6 @@ func TestRenameTopic(t *testing.T) {
 
 	l.As("rosa").PostAndFollow(path, "topic", "wifi", "name", "it", "library", "south").AssertContains(t, http.StatusOK, "Renamed", "in 1 FAQ.")
 	assertTopics(t, l, map[string]string{"south": "it", "shared": "wifi"})
-}
-
-func TestRenameTopicAtLevel16(t *testing.T) {
-	store := desktest.NewStoreAt(16)
-	if err := store.Library(); err != nil {
-		t.Fatal(err)
-	}
-	l := stafftest.LibraryAtLevel(t, store, 16)
-	saveTestFAQ(l, desk.FAQ{Slug: "fees", Topics: []string{"Fines"}})
-
-	l.As("lena").PostAndFollow("/faqs/bulk/rename-topic", "topic", "fines", "name", "Money").AssertContains(t, http.StatusOK, "in 1 FAQ.")
-	assertTopics(t, l, map[string]string{"fees": "Money"})
 }
 
 func TestFeatureFAQs(t *testing.T) {

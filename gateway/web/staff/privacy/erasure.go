@@ -196,11 +196,7 @@ func (p *Pages) Erase(w http.ResponseWriter, r *http.Request, who *session.Ident
 		return p.showErase(w, r, who, e.Form, err)
 	}
 
-	message := "The erasure has begun."
-	if e.InAuditLog && !e.RecordsAuditLog { // its page cannot say so
-		message += " " + wording.AuditLogKept
-	}
-	return p.RedirectWithSuccess(w, r, fmt.Sprint("/erase/", id), message)
+	return p.RedirectWithSuccess(w, r, fmt.Sprint("/erase/", id), "The erasure has begun.")
 }
 
 // ErasurePage handles GET /erase/{id}, which shows an erasure's progress and the copies that it

@@ -21,7 +21,6 @@ export interface Setup {
   parameters: string[] | null; // that stay in the addresses of those pages
   files: boolean; // files can be sent
   mail: boolean; // the desk can send email
-  mailsUnseen: boolean; // the desk emails messages that the patron has not seen
   inline: boolean; // the frame is part of a page, and cannot be minimised
   wait: number; // the longest that patrons wait, in seconds; 0 = not known
 }

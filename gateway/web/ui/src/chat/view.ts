@@ -375,7 +375,7 @@ export class ChatView {
     if (!this.connected) return;
 
     // The question tells the desk that this page reports what it displays, even if the patron sees no answer.
-    const question: number = (setup.mailsUnseen && this.model.messages[0]?.seq) || 0;
+    const question: number = this.model.messages[0]?.seq ?? 0;
     const seen = Math.max(question, this.attention.visible && !this.skipped ? Math.min(last, this.attention.readUpTo) : 0);
     if (seen > this.reported.seen) {
       this.reported.seen = seen;
