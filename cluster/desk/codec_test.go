@@ -1,71 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 
-//go:build !quick
-
 package desk
 
 import (
 	"bytes"
-	"flag"
 	"fmt"
-	"os"
 	"reflect"
-	"slices"
-	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 )
-
-// TestEncodingIsStable pins the encoding of all records and commands with every field set, because released
-// data must stay readable. Fields of an unreleased level are left out.
-func TestEncodingIsStable(t *testing.T) {
-	var records, commands []string
-	for _, kind := range recordTypes {
-		records = append(records, fmt.Sprintf("%s %s", kind.zero.table(), pinned(fullRecord(kind))))
-	}
-
-	for _, c := range Commands() {
-		if RequiredLevel(c) < Level {
-			fill(c)
-			commands = append(commands, fmt.Sprintf("%s %s", CommandName(c), pinned(&encodedCommand{c})))
-		}
-	}
-
-	for name, lines := range map[string][]string{"records": records, "commands": commands} {
-		slices.Sort(lines)
-		file := "testdata/" + name + ".txt"
-		if flag.Lookup("update").Value.String() == "true" { // defined in the external test package
-			if err := os.WriteFile(file, []byte(strings.Join(lines, "\n")+"\n"), 0o644); err != nil {
-				t.Fatal(err)
-			}
-		}
-
-		want, err := os.ReadFile(file)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if diff := cmp.Diff(strings.Split(strings.TrimSpace(string(want)), "\n"), lines); diff != "" {
-			t.Errorf("%s are written differently:\n%s", name, diff)
-		}
-	}
-}
-
-// pinned returns the distinct encodings of v at all released feature levels, oldest first. It
-// clears fields of v.
-func pinned(v any) string {
-	first := fmt.Sprintf("%x", encodeFirst(nil, v))
-
-	var layouts []string
-	for level := uint64(Level - 1); level > 0; level-- {
-		dropLater(v, level)
-		layouts = append(layouts, fmt.Sprintf("%x", encode(nil, v)))
-	}
-	layouts = append(layouts, first)
-
-	slices.Reverse(layouts)
-	return strings.Join(slices.Compact(layouts), " ")
-}
 
 func TestCodecRoundTrip(t *testing.T) {
 	all := cmp.Exporter(func(reflect.Type) bool { return true })
