@@ -99,18 +99,19 @@ func TestReplacedAddressEndsTranscriptLink(t *testing.T) {
 	}
 }
 
-// Links that were emailed before level 17 have no ID, and are never replaced.
+// Links that were emailed below level 17 name no address, so they are never replaced.
 func TestTranscriptLinksOfLevel16KeepWorking(t *testing.T) {
 	h := newTestDesk(t, options{})
-	chat, token, _ := h.openIn("en", "Secret words")
-	first := h.mailTranscriptTo(chat, token, "mia@gmial.com")
+	chat, token, n := h.openIn("en", "Secret words")
+	h.as("ana", &desk.ClaimChat{Chat: n})
 
 	key := h.services[0].cfg.Links
-	link, _ := parseTranscriptLink(key, strings.TrimPrefix(first, transcriptPath))
-	withoutID := transcriptPath + key.Sign(transcriptPurpose, link.until, chat, link.fingerprint, link.locale)
+	replaced := h.mailTranscriptTo(chat, token, "mia@gmial.com")
+	until, fields, _ := key.Verify(transcriptPurpose, strings.TrimPrefix(replaced, transcriptPath), 4)
+	old := transcriptPath + key.Sign(transcriptPurpose, until, fields[:3]...)
 
-	second := h.mailTranscriptTo(chat, token, "mia@gmail.com")
-	h.assertLinks(map[string]bool{withoutID: true, first: false, second: true})
+	latest := h.mailTranscriptTo(chat, token, "home@example.org")
+	h.assertLinks(map[string]bool{old: true, replaced: false, latest: true})
 }
 
 func TestTranscriptPageOffersStaffFiles(t *testing.T) {
