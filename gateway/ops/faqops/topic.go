@@ -4,7 +4,6 @@ package faqops
 
 import (
 	"context"
-	"errors"
 	"slices"
 	"strings"
 
@@ -55,8 +54,7 @@ func (o Ops) RemoveTopic(ctx context.Context, stored *desk.FAQ, topic string) er
 	return o.Save(ctx, stored, Patch{Topics: new(slices.DeleteFunc(slices.Clone(stored.Topics), isTopic(topic)))})
 }
 
-// RenameTopic renames or merges a topic. That is no edit of the FAQ, unless the feature level is too low
-// for desk.RenameFAQTopic.
+// RenameTopic renames or merges a topic. That is no edit of the FAQ.
 func (o Ops) RenameTopic(ctx context.Context, stored *desk.FAQ, from, to string) error {
 	if !HasTopic(stored, from) {
 		return ErrNoSuchTopic
@@ -67,9 +65,5 @@ func (o Ops) RenameTopic(ctx context.Context, stored *desk.FAQ, from, to string)
 		return nil
 	}
 
-	err := o.commit(ctx, &desk.RenameFAQTopic{Slug: stored.Slug, Was: from, Now: to})
-	if errors.Is(err, desk.ErrUpgradeRequired) {
-		return o.Save(ctx, stored, Patch{Topics: &topics})
-	}
-	return err
+	return o.commit(ctx, &desk.RenameFAQTopic{Slug: stored.Slug, Was: from, Now: to})
 }

@@ -16,7 +16,6 @@ import (
 
 // The form fields of a preview and its confirmation.
 const (
-	FieldPreview    = "preview"     // without it, a node of 0.15.0 redacts at once
 	FieldMatches    = "match-count" // Choice.Matches
 	FieldInWords    = "in-words"    // Choice.InWords
 	FieldThisTicket = "this-ticket" // Choice.ThisTicket

@@ -44,7 +44,7 @@ type Change struct {
 type changedTicket struct {
 	number uint64
 	before values
-	after  string // Fingerprint after the change; "" in tokens from older nodes
+	after  string // Fingerprint after the change
 }
 
 // values are the properties of a ticket that an undo can restore. A token holds only those that its

@@ -33,7 +33,7 @@ func (o Ops) undoTicket(ctx context.Context, c Change, item changedTicket, seen 
 		return &desk.Error{Code: desk.NotFound, Field: desk.FieldTicket}
 	case c.Action == Tagged || c.Action == Untagged:
 		return o.undoTag(ctx, c, item.number)
-	case item.after == "" || item.after == Fingerprint(t):
+	case item.after == Fingerprint(t):
 	case t.Number == item.number && c.encodeValues(valuesOf(t)) == c.encodeValues(item.before):
 		return nil // already undone
 	default:

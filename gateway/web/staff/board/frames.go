@@ -7,7 +7,6 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
-	"refdesk/gateway/ops/redaction"
 )
 
 // clientFrame is a frame sent by the page. Type determines which other fields are used.
@@ -165,10 +164,6 @@ type option struct {
 
 // newFormView converts a console form to its wire format.
 func newFormView(command string, f console.Form) *formView {
-	if command == redactCommand {
-		f.Fields = append(f.Fields, hiddenField(redaction.FieldPreview, "1"))
-	}
-
 	out := &formView{Command: command, Title: f.Title, Instructions: f.Instructions, Fields: []field{}}
 	for _, x := range f.Fields {
 		y := field{

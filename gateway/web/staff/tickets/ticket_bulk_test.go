@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/ops/ticketops"
 	"refdesk/gateway/web/staff/internal/stafftest"
 )
 
@@ -46,12 +47,29 @@ func TestBulkCloseAndUndo(t *testing.T) {
 	}
 }
 
+func TestUndoNeedsFingerprint(t *testing.T) {
+	l := stafftest.NewLibrary(t)
+	a := l.OpenTicket("Lost my card", "a@example.org")
+	l.Do("ana", &desk.SetTicketState{Ticket: a, State: desk.TicketClosed, NoAnswer: true})
+
+	assertUndo := func(key, item string, want desk.TicketState) {
+		t.Helper()
+		l.As("ana").PostAndFollow("/tickets/restore", "key", key, "undo", "closed:"+item+".open")
+		if got := l.TicketStates(a)[0]; got != want {
+			t.Errorf("%s: got %s, want %s", item, got, want)
+		}
+	}
+	assertUndo("restore-without", stafftest.Decimal(a), desk.TicketClosed)
+	assertUndo("restore-with-it", stafftest.Decimal(a)+"~"+ticketops.Fingerprint(l.ReadTicket(a)), desk.TicketOpen)
+}
+
 // Bulk actions ignore tickets outside the user's departments.
 func TestBulkChecksPermissions(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	a := l.OpenTicket("Lost my card", "a@example.org")
 	l.As("dora").PostAndFollow("/tickets/close", "key", "close-01234567", "ticket", stafftest.Decimal(a)).AssertContains(t, http.StatusOK, "Nothing was selected")
-	l.As("dora").PostAndFollow("/tickets/restore", "key", "close-12345678", "undo", "closed:"+stafftest.Decimal(a)+".open").AssertContains(t, http.StatusOK, "Nothing was changed")
+	token := "closed:" + stafftest.Decimal(a) + "~" + ticketops.Fingerprint(l.ReadTicket(a)) + ".open"
+	l.As("dora").PostAndFollow("/tickets/restore", "key", "close-12345678", "undo", token).AssertContains(t, http.StatusOK, "Nothing was changed")
 	if got := l.TicketStates(a); got[0] != desk.TicketNew {
 		t.Errorf("ticket status = %s, want new", got[0])
 	}
