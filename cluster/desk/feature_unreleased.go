@@ -16,17 +16,3 @@ const (
 	// featureSweepsComplete means that RaiseLevel has finished the sweeps of migrateBatch, so Expire skips them.
 	featureSweepsComplete feature = level18
 )
-
-const (
-	// featureImportLeavesOut marks the nodes whose imports leave out changed and exported conversations,
-	// and can keep unanswered tickets open. Apply does not depend on it.
-	featureImportLeavesOut feature = level17
-
-	// featureMisreadImports means that every node recognises an erased row whose encoding an earlier
-	// release guessed wrongly. Apply does not depend on it.
-	featureMisreadImports feature = level17
-
-	// featureSkipHiddenRows lets a background import leave out a workbook's hidden rows. Apply does not
-	// depend on it.
-	featureSkipHiddenRows feature = level17
-)

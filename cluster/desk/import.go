@@ -314,9 +314,3 @@ func (r Reader) Import(id string) (*Import, error) {
 	}
 	return i, err
 }
-
-// CanSkipHiddenRows reports whether every node that may continue an import of chats or tickets can
-// leave out a workbook's hidden rows.
-func (r Reader) CanSkipHiddenRows() bool {
-	return featureSkipHiddenRows.enabledAt(FeatureLevel(r.src))
-}

@@ -41,12 +41,6 @@ func (r Reader) ErasedImport(kind ImportKind, c *Conversation) uint64 {
 	return firstErased(r.src, kind, c, candidates)
 }
 
-// RecognisesMisreadImports reports whether every node skips an erased row that was imported in the
-// wrong encoding.
-func (r Reader) RecognisesMisreadImports() bool {
-	return featureMisreadImports.enabledAt(FeatureLevel(r.src))
-}
-
 // ErasedImportTimes returns the start times for which ErasedImport may find anything, in ascending order.
 func (r Reader) ErasedImportTimes() (times []Time) {
 	if !r.require(ImportRecords) {

@@ -97,12 +97,3 @@ func (r Reader) HasConversation(number uint64, c *Conversation, isExport bool) b
 	}
 	return offset == 0 || (resembles && offset < 24*time.Hour && offset%(15*time.Minute) == 0)
 }
-
-// AllNodesLeaveOutImports reports whether every node, and so whichever runs an import, leaves out the
-// conversations that FirstImportedAs and HasConversation find.
-func (r Reader) AllNodesLeaveOutImports() bool {
-	if featureImportLeavesOut.enabledAt(FeatureLevel(r.src)) {
-		return true
-	}
-	return !slices.ContainsFunc(r.Nodes(), func(n *Node) bool { return !featureImportLeavesOut.enabledAt(n.Level) })
-}

@@ -101,10 +101,6 @@ func (c importCommand) run(ctx context.Context, in *invocation) error {
 		return err
 	}
 
-	if err := f.mapping.checkNode(ctx, in.dir); err != nil {
-		return err
-	}
-
 	f.grantsAccess = c.grantsAccess()
 	a.Name = filepath.Base(f.name)
 	send := func(overrides sheet.Overrides, dryRun bool) (adminapi.ImportResult, error) {

@@ -40,17 +40,6 @@ func doubtsError(open []sheet.OpenQuestion) error {
 	return fmt.Errorf("nothing was changed, because %s", strings.Join(causes, "\nand because "))
 }
 
-// withAddChangedHint extends the refusal of an import that must wait for an upgrade. Leaving out changed
-// rows needs the upgrade, but adding them does not.
-func withAddChangedHint(err error, r sheet.Report) error {
-	for _, d := range r.OpenDoubts() {
-		if _, ok := d.Find("add"); ok && d.ID == "changed" {
-			return fmt.Errorf("%w\n%s; to import such rows now as separate conversations, add --answer changed=add", err, d.Cause)
-		}
-	}
-	return err
-}
-
 // printDoubts says what a real import would ask.
 func (in *invocation) printDoubts(f fileFlags, r sheet.Report) {
 	for _, d := range r.OpenDoubts() {

@@ -3,7 +3,6 @@
 package main
 
 import (
-	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -14,9 +13,7 @@ import (
 	"text/tabwriter"
 
 	"refdesk/cluster/lib/textutil"
-	"refdesk/cmd/internal/ctl"
 	"refdesk/gateway/format/sheet"
-	"refdesk/gateway/wording"
 )
 
 // importMapping holds the user's choices for an import, in the form of a mapping file.
@@ -89,22 +86,6 @@ func (m *importMapping) setValue(heading, text, choice string) {
 	folded := textutil.Fold(text)
 	maps.DeleteFunc(m.Values[heading], func(other, _ string) bool { return textutil.Fold(other) == folded })
 	m.Values[heading][text] = strings.TrimSpace(choice)
-}
-
-// answersSince is the ctl.Version from which a node reads an import's encoding and answers.
-const answersSince = 17
-
-// checkNode fails if the node that runs in dir would ignore part of the mapping.
-func (m *importMapping) checkNode(ctx context.Context, dir string) error {
-	if m.Encoding == "" && len(m.Answers) == 0 {
-		return nil
-	}
-
-	err := ctl.Require(ctx, dir, answersSince)
-	if errors.Is(err, ctl.ErrNotRunning) {
-		return nil // a dry run may not need a node
-	}
-	return err
 }
 
 func (m *importMapping) given() sheet.Overrides {
@@ -267,8 +248,6 @@ func fieldList(names sheet.Headings) string {
 func (f fileFlags) withMappingHint(err error, r sheet.Report) error {
 	switch {
 	case strings.Contains(err.Error(), "--dates"):
-	case strings.Contains(err.Error(), wording.AfterUpgrade):
-		return withAddChangedHint(err, r)
 	case errors.Is(err, sheet.ErrOpenQuestions):
 		return doubtsError(r.OpenDoubts())
 	case r.MustChoose != "":

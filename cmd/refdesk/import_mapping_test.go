@@ -4,7 +4,6 @@ package main
 
 import (
 	"bufio"
-	"errors"
 	"io"
 	"maps"
 	"path/filepath"
@@ -14,7 +13,6 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/gateway/format/faqfile"
 	"refdesk/gateway/format/sheet"
-	"refdesk/gateway/wording"
 )
 
 func TestMappingPromptAndFile(t *testing.T) {
@@ -88,19 +86,5 @@ func TestEnterDoesNotPublishAnAssumedGroup(t *testing.T) {
 	err = prompt.askValues(t.Context(), fileFlags{mapping: m, grantsAccess: true}, report)
 	if got := m.Values["Group"]["Desk manual"]; err != nil || got != "draft" {
 		t.Errorf("got %q, %v; want draft", got, err)
-	}
-}
-
-func TestImportThatAwaitsUpgradeGetsNoMappingHint(t *testing.T) {
-	refusal := errors.New("import the file " + wording.AfterUpgrade)
-	choices := []sheet.Option{{ID: "skip", Label: "Leave out"}, {ID: "add", Label: "Add them"}}
-	for options, wantHint := range map[int]bool{1: false, 2: true} {
-		report := sheet.Report{Columns: []sheet.Column{{Heading: "ID"}}}
-		report.Ask(sheet.Overrides{}, sheet.OpenQuestion{ID: "changed", Options: choices[:options]})
-
-		got := fileFlags{}.withMappingHint(refusal, report).Error()
-		if strings.Contains(got, "--map") || strings.Contains(got, "--answer changed=add") != wantHint {
-			t.Errorf("%d options: got %q, want no --map, and --answer: %t", options, got, wantHint)
-		}
 	}
 }

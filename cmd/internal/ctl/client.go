@@ -17,7 +17,7 @@ import (
 // ErrNotRunning. A command is not sent to a node that may ignore some of its arguments.
 func Call(ctx context.Context, dir, cmd string, args, result any) error {
 	if since, ok := argumentsSince[cmd]; ok {
-		if err := Require(ctx, dir, since); err != nil {
+		if err := require(ctx, dir, since); err != nil {
 			return err
 		}
 	}

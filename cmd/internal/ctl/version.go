@@ -9,7 +9,8 @@ import (
 )
 
 // Version is sent with every request and response. It is the highest feature level that this binary
-// supports, so it rises whenever a record gains a field. Releases up to 0.15.0 send none.
+// supports, so it rises whenever a record gains a field. A side that sends none counts as older than
+// any other.
 const Version = desk.Level
 
 // wholeRecordCommands replace a stored record with the one that the CLI sends. A node refuses them
@@ -19,21 +20,21 @@ var wholeRecordCommands = []string{"department set", "library set", "rota set"}
 // argumentsSince has a Version from which nodes know all arguments of a command. An older node would
 // ignore the others without an error. Add or raise an entry when a command's arguments gain a field.
 var argumentsSince = map[string]uint64{
-	"department add":   16,
-	"department field": 16,
-	"department set":   16,
-	"import":           16,
-	"library set":      16,
-	"mail add":         16,
-	"mail set":         16,
-	"mail test":        16,
-	"patrons clear":    16,
-	"patrons remove":   16,
-	"rota set":         16,
-	"sms set":          16,
-	"staff address":    16,
-	"staff set":        16,
-	"staff unlink":     16,
+	"department add":   17,
+	"department field": 17,
+	"department set":   17,
+	"import":           17,
+	"library set":      17,
+	"mail add":         17,
+	"mail set":         17,
+	"mail test":        17,
+	"patrons clear":    17,
+	"patrons remove":   17,
+	"rota set":         17,
+	"sms set":          17,
+	"staff address":    17,
+	"staff set":        17,
+	"staff unlink":     17,
 }
 
 var (
@@ -49,27 +50,11 @@ var (
 	}
 )
 
-// Require fails unless the node that runs in dir has at least the given Version. For a node that sends
-// no version it uses the desk's feature level, which all its nodes support.
-func Require(ctx context.Context, dir string, version uint64) error {
+// require fails unless the node that runs in dir has at least the given Version.
+func require(ctx context.Context, dir string, version uint64) error {
 	r, err := send(ctx, dir, "", nil) // refused at once, with the node's version
-	if err != nil {
-		return err
-	}
-
-	supported := r.Version
-	if supported == 0 {
-		var status struct {
-			Level uint64 `json:"level"`
-		}
-		if err := Call(ctx, dir, "status", nil, &status); err != nil {
-			return err
-		}
-		supported = status.Level
-	}
-
-	if supported < version {
+	if err == nil && r.Version < version {
 		return errOlderNode
 	}
-	return nil
+	return err
 }

@@ -40,10 +40,10 @@ func TestOlderCLICannotReplaceRecords(t *testing.T) {
 func TestRequire(t *testing.T) {
 	dir := t.TempDir()
 	start(t, dir, nil)
-	if err := Require(t.Context(), dir, Version); err != nil {
+	if err := require(t.Context(), dir, Version); err != nil {
 		t.Errorf("the same version: got %v, want no error", err)
 	}
-	if err := Require(t.Context(), dir, Version+1); Code(err) != errOlderNode.Code {
+	if err := require(t.Context(), dir, Version+1); Code(err) != errOlderNode.Code {
 		t.Errorf("a later version: got %v, want %v", err, errOlderNode)
 	}
 }

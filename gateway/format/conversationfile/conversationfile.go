@@ -42,8 +42,6 @@ type Options struct {
 
 	Fields map[string][]desk.CustomField // custom fields, by department ID
 
-	KeepHidden bool // see sheet.TableKind
-
 	Review bool // the user sees the mapping first, and must decide on a column that may hold messages
 }
 
@@ -104,7 +102,6 @@ func Read(r io.Reader, o Options) (*File, error) {
 
 		Prefixes:   strings.Fields("chat ticket conversation session case request"),
 		Unprefixed: []string{"name", "page"},
-		KeepHidden: o.KeepHidden,
 	})
 	if err != nil {
 		return nil, err

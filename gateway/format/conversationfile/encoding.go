@@ -8,9 +8,6 @@ import (
 	"refdesk/gateway/format/sheet"
 )
 
-// AsUTF8 is like sheet.Table.AsUTF8.
-func (f *File) AsUTF8() string { return f.source.AsUTF8() }
-
 // WrongDecodings yields conversation n as it would be read in each wrong encoding, as the only conversation
 // of a file.
 func (r Interpretation) WrongDecodings(n int) iter.Seq[*File] {

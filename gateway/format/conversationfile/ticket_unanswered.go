@@ -67,8 +67,8 @@ func (c *conversation) hasStaffReply(f *File) bool {
 }
 
 // AskAboutUnanswered adds a doubt to r if recent tickets have neither an answer nor a known status. isNew
-// says whether conversation n would be imported. It reports whether any of them stay open.
-func (f *File) AskAboutUnanswered(r *sheet.Report, isNew func(n int) bool) (keepsOpen bool) {
+// says whether conversation n would be imported.
+func (f *File) AskAboutUnanswered(r *sheet.Report, isNew func(n int) bool) {
 	var lines []int
 	for n, g := range f.groups {
 		if g.inDoubt && isNew(n) {
@@ -76,7 +76,7 @@ func (f *File) AskAboutUnanswered(r *sheet.Report, isNew func(n int) bool) (keep
 		}
 	}
 	if len(lines) == 0 {
-		return false
+		return
 	}
 
 	d := unansweredDoubt
@@ -85,5 +85,5 @@ func (f *File) AskAboutUnanswered(r *sheet.Report, isNew func(n int) bool) (keep
 		d.Cause = fmt.Sprintf("%d tickets of the last %d days have no answer, and their status is unknown or missing (the first is on line %d)",
 			len(lines), recentDays, slices.Min(lines))
 	}
-	return r.Ask(f.opts.Columns, d) == string(desk.TicketOpen)
+	r.Ask(f.opts.Columns, d)
 }

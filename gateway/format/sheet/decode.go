@@ -50,7 +50,7 @@ func decode(data []byte, named string) (text string, d Decoding, err error) {
 
 	if declared := declaredEncoding(text); declared != "" {
 		if text, d, err := decodeLegacy(text, declared); err == nil {
-			return text, Decoding{Name: d.Name, legacy: true}, nil
+			return text, Decoding{Name: d.Name}, nil
 		}
 	}
 	return decodeLegacy(text, named)
@@ -88,7 +88,7 @@ func decodeLegacy(raw, named string) (string, Decoding, error) {
 	if bad := strings.IndexFunc(text, isUndecoded); bad >= 0 {
 		return "", Decoding{}, &EncodingError{q, fmt.Sprintf("%s, and line %d is not %s", cause, lineAt(text, bad), name)}
 	}
-	return text, Decoding{Name: name, Question: &q, legacy: true}, err
+	return text, Decoding{Name: name, Question: &q}, err
 }
 
 // isUndecoded reports whether r stands for a byte that is no character in its encoding.
@@ -111,7 +111,7 @@ func decodeUTF16(data []byte, named string) (string, Decoding, error) {
 	}
 
 	q.Excerpt = textutil.Clean(lineAround(text, 0))
-	return text, Decoding{Name: name, Question: &q, legacy: true}, nil
+	return text, Decoding{Name: name, Question: &q}, nil
 }
 
 // mayBeUTF16 reports whether data starts like UTF-16 without a BOM, which is often valid UTF-8 too. A

@@ -89,8 +89,6 @@ func (e *EncodingError) Error() string { return e.cause }
 type Decoding struct {
 	Name     string            // such as "UTF-8"
 	Question *EncodingQuestion // nil unless the user's choice applied
-
-	legacy bool // the file is not UTF-8, and has no BOM
 }
 
 // Describe adds the encoding to a report.
@@ -113,9 +111,6 @@ func CheckEncoding(data []byte, named string) error {
 	_, _, err := Decode(data, named)
 	return err
 }
-
-// AsUTF8 returns the whole file in UTF-8, or "" if it is a workbook, is UTF-8 already or has a BOM.
-func (t *Table) AsUTF8() string { return t.converted }
 
 // excerptEncoding returns the encoding in which to show the line.
 func (q *EncodingQuestion) excerptEncoding() encoding.Encoding {

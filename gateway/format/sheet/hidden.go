@@ -47,11 +47,7 @@ func (t *Table) hiddenDoubt(id string) OpenQuestion {
 		skipLabel = "Leave out the whole rows"
 	}
 
-	d := OpenQuestion{ID: id, Options: []Option{{importOption, "Import them too"}}}
-	if !t.kind.KeepHidden {
-		d.Options = append(d.Options, Option{skipOption, skipLabel})
-	}
-	return d
+	return OpenQuestion{ID: id, Options: []Option{{importOption, "Import them too"}, {skipOption, skipLabel}}}
 }
 
 // HasHiddenCells reports whether anything in the sheet is hidden or struck out.
@@ -151,9 +147,6 @@ func (t *Table) AskAboutHidden(r *Report, imported []RowPosition) {
 
 		d := t.hiddenDoubt(id)
 		d.Cause = listSome(found[id])
-		if t.kind.KeepHidden {
-			d.Cause += "; until every node is upgraded, delete such rows to leave them out"
-		}
 		r.Ask(t.kind.Overrides, d)
 	}
 }

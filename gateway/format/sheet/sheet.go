@@ -38,7 +38,6 @@ type TableKind struct {
 
 	Sheets     string // advice on importing several sheets, if separate files won't do
 	FillMerged bool   // in a grid, a merged cell stands for each cell that it covers
-	KeepHidden bool   // the user cannot choose to leave out hidden and struck-out cells
 
 	// NamesStaff, if set, keeps a row with such a cell from being skipped as a total.
 	NamesStaff func(cell string) bool `json:"-"`
@@ -60,9 +59,8 @@ type Table struct {
 	questions []ColumnQuestion
 	leftOut   []RowPosition // see leavesOut
 
-	encoding  Decoding
-	converted string      // see Converted
-	choice    sheetChoice // set for workbooks only
+	encoding Decoding
+	choice   sheetChoice // set for workbooks only
 }
 
 // maxHeaderRow is the number of leading rows that are searched for the header.
@@ -83,11 +81,6 @@ func Read(r io.Reader, k TableKind) (*Table, error) {
 		separators = separators[:1]
 	} else if err == nil {
 		text, encoding, err = decode(data, k.Overrides.Encoding())
-	}
-
-	converted := ""
-	if encoding.legacy {
-		converted = text
 	}
 
 	if err == nil && isXML(text) {
@@ -112,7 +105,6 @@ func Read(r io.Reader, k TableKind) (*Table, error) {
 	t, err := findHeader(start, separators, k)
 	if err == nil {
 		t.encoding = encoding
-		t.converted = converted
 		t.choice = choice
 		t.top = start
 		t.top.separator = t.rows.separator

@@ -60,9 +60,8 @@ type repeat int
 const (
 	notRepeated     repeat = iota
 	repeatErased           // it was imported, and then erased or redacted
-	repeatSame             // it was imported into this department with the same content
+	repeatSame             // it was imported into this department with the same content, perhaps with or without its start time's seconds
 	repeatPartial          // likewise, but it matches only withLegacyRef
-	repeatRounded          // like repeatSame, but its start time has lost or gained its seconds
 	repeatExported         // its row is from this desk's own export
 	repeatChanged          // only its ID and start time match
 	repeatOtherZone        // its ID and content match, and its start time would in another time zone

@@ -60,7 +60,7 @@ func TestChangedConversationIsLeftOut(t *testing.T) {
 		"rounded IDs":      {"1.73426E+12,,2026-05-01,Maps?\n", "1.73426E+12,,2026-05-01,Keys?\n", false, 1},
 		"its number as ID": {"1,,2026-05-01,Maps?\n", "1,,2026-05-01,Keys?\n", true, 0},
 	} {
-		for _, level := range []uint64{16, desk.Level} {
+		for _, level := range []uint64{desk.Floor, desk.Level} {
 			t.Run(fmt.Sprint(name, level), func(t *testing.T) {
 				d := newReimportDesk(t, level)
 				d.importFile(desk.ImportedChats, heading+tc.first)
@@ -86,7 +86,7 @@ func TestOtherConversationsWithTheSameIDsAndDates(t *testing.T) {
 	)
 
 	for _, kind := range []desk.ImportKind{desk.ImportedChats, desk.ImportedTickets} {
-		for _, level := range []uint64{16, desk.Level} {
+		for _, level := range []uint64{desk.Floor, desk.Level} {
 			t.Run(fmt.Sprint(kind, level), func(t *testing.T) {
 				d := newReimportDesk(t, level)
 				d.importFile(kind, first)
@@ -212,18 +212,5 @@ func TestUnansweredTicketWithRowPerMessage(t *testing.T) {
 		"8,2026-09-02 10:00,Tom,Fees?\n8,2026-09-03 10:00,Tom,Anyone?\n", "unanswered")
 	if got := p.Doubts[0].Cause; !strings.Contains(got, "the ticket on line 5") {
 		t.Errorf("got %q, want only the ticket on line 5", got)
-	}
-}
-
-func TestOlderNodeMustNotImportChangedRows(t *testing.T) {
-	const start = "ID,Date,Question\n7,2026-09-01,"
-	d := newReimportDesk(t, 16)
-	_, err := d.store.Do(t.Context(), desk.Request{Actor: desk.NodeActor("n1"), Command: &desk.NodeUp{Node: "n1", Incarnation: "a", Level: 16}})
-	d.check(err)
-	d.importFile(desk.ImportedChats, start+"Maps?\n")
-
-	i := desk.Import{Kind: desk.ImportedChats, At: d.store.Now(), Departments: []desk.FieldValue{{Value: "north"}}}
-	if _, err := d.Plan(t.Context(), i.Kind, &File{Import: i, Body: strings.NewReader(start + "Keys?\n")}); !errors.Is(err, errOlderNode) {
-		t.Errorf("got %v, want %v", err, errOlderNode)
 	}
 }

@@ -4,8 +4,6 @@ package importer
 
 import (
 	"context"
-	"errors"
-	"io"
 	"log/slog"
 	"strings"
 	"testing"
@@ -30,24 +28,6 @@ func (d *reimportDesk) planEncoded(file, encoding string) (*Plan, *File, error) 
 	}}
 	p, err := d.Plan(context.Background(), f.Kind, f)
 	return p, f, err
-}
-
-func TestWorkerGetsUTF8(t *testing.T) {
-	d := newReimportDesk(t, 16)
-	p, f, err := d.planEncoded("Date,Name,Question\r2026-09-01 10:00,Zo\x91,Fees?\r", "macintosh")
-	d.check(err)
-	d.check(p.Apply(t.Context(), d.Importer, nil))
-
-	i, err := desk.Read(t.Context(), d.store, d.Actor, func(r desk.Reader) (*desk.Import, error) { return r.Import(f.ID) })
-	d.check(err)
-	body, err := Open(t.Context(), d.Files, i)
-	d.check(err)
-	defer body.Close()
-
-	got, err := io.ReadAll(body)
-	if want := "Date,Name,Question\n2026-09-01 10:00,Zoë,Fees?\n"; string(got) != want || err != nil {
-		t.Errorf("got the file %q and %v, want %q", got, err, want)
-	}
 }
 
 func TestErasedRowStaysOutInAnotherEncoding(t *testing.T) {
@@ -88,20 +68,5 @@ func TestErasedRowStaysOutInAnotherEncoding(t *testing.T) {
 				return nil
 			}))
 		})
-	}
-}
-
-func TestMisreadErasedRowIsRefusedAtLevel16(t *testing.T) {
-	const start = "Date,Email,Question\n2026-09-01 10:00,ida@a.test,An atlas for "
-	d := newReimportDesk(t, 16)
-	d.importFile(desk.ImportedChats, start+"Ł5?")
-	d.eraseIda()
-
-	_, _, err := d.planEncoded(start+"\xa35?", "windows-1252")
-	if _, ok := errors.AsType[*FileError](err); !ok || !strings.Contains(err.Error(), "lines [2]") {
-		t.Errorf("got %v, want a refusal that names line 2", err)
-	}
-	if p, _, err := d.planEncoded(start+"\xa35?", "windows-1250"); err != nil || p.Conversations.Erased != 1 {
-		t.Errorf("in the earlier encoding: got %v, want the row skipped", err)
 	}
 }

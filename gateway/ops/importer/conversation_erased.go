@@ -3,7 +3,6 @@
 package importer
 
 import (
-	"maps"
 	"slices"
 
 	"refdesk/cluster/desk"
@@ -12,16 +11,7 @@ import (
 
 // erasedRows holds the lines of the rows that were imported, under any reading of their file, and then
 // erased or redacted.
-type erasedRows map[int]earlierDecoding
-
-// earlierDecoding says how the import that was erased had decoded a row.
-type earlierDecoding int
-
-const (
-	readAlike earlierDecoding = iota + 1 // or the row's ID identifies it
-	misread
-	rounded // the start time had seconds then and has none now, or the reverse
-)
+type erasedRows map[int]bool
 
 // evidence ranks the ways in which a row can match an erased conversation, weakest first.
 type evidence int
@@ -39,7 +29,6 @@ const (
 type erasedMatches struct {
 	evidence evidence
 	messages []int
-	rounded  bool // see conversationfile.StartTime
 }
 
 func findErasedRows(r desk.Reader, f *conversationfile.File) erasedRows {
@@ -67,26 +56,21 @@ func findErasedRows(r desk.Reader, f *conversationfile.File) erasedRows {
 				if how <= idInCurrentZone && len(lines) > 1 { // the reading may have joined others that reuse the ID
 					lines = reading.RowLinesAt(n, r.ErasedMessageTimes(number))
 				}
-				isRounded := start.Rounded
 				if how == known.evidence {
-					isRounded = isRounded || known.rounded
 					lines = append(known.messages, lines...)
 				}
-				best[number] = erasedMatches{how, lines, isRounded}
+				best[number] = erasedMatches{how, lines}
 			}
 		}
 	}
 
 	erased := erasedRows{}
 	for _, line := range findMisreadRows(r, readings, unmatched) {
-		erased[line] = misread
+		erased[line] = true
 	}
 	for _, matches := range best {
 		for _, line := range matches.messages {
-			erased[line] = readAlike
-			if matches.rounded {
-				erased[line] = rounded
-			}
+			erased[line] = true
 		}
 	}
 	return erased
@@ -129,12 +113,7 @@ func matchErasedContent(r desk.Reader, f *conversationfile.File, n int, start de
 	return c, r.ErasedImport(f.Kind, &content)
 }
 
-// hasRounded reports whether a row matches only to the minute, which release 0.15.0 does not recognise.
-func (e erasedRows) hasRounded() bool {
-	return slices.Contains(slices.Collect(maps.Values(e)), rounded)
-}
-
 // contains reports whether conversation n has an erased row.
 func (e erasedRows) contains(f *conversationfile.File, n int) bool {
-	return len(e) > 0 && slices.ContainsFunc(f.RowLines(n), func(line int) bool { return e[line] != 0 })
+	return len(e) > 0 && slices.ContainsFunc(f.RowLines(n), func(line int) bool { return e[line] })
 }

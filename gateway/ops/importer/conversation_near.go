@@ -77,7 +77,7 @@ func matchStart(r desk.Reader, f *conversationfile.File, n int, id conversationf
 
 	c, ref := withStart(f, n, start)
 	if r.FirstImportedWith(&c, ref) != 0 {
-		return idMatch{repeatRounded, first}
+		return idMatch{repeatSame, first}
 	}
 	return idMatch{repeatChanged, first}
 }

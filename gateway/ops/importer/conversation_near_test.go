@@ -3,7 +3,6 @@
 package importer
 
 import (
-	"errors"
 	"fmt"
 	"strings"
 	"testing"
@@ -43,7 +42,7 @@ func TestRowWithNearbyStart(t *testing.T) {
 		"chat and ticket":       {first: ida, second: "7,2026-09-01 10:00:37,ida@a.test,Maps?\n", otherKind: true, added: 1},
 	} {
 		for kind, other := range map[desk.ImportKind]desk.ImportKind{desk.ImportedChats: desk.ImportedTickets, desk.ImportedTickets: desk.ImportedChats} {
-			for _, level := range []uint64{16, desk.Level} {
+			for _, level := range []uint64{desk.Floor, desk.Level} {
 				t.Run(fmt.Sprint(name, kind, level), func(t *testing.T) {
 					d := newReimportDesk(t, level)
 					d.importFile(kind, zoneHeading+tc.first)
@@ -82,7 +81,7 @@ func TestErasedRowStaysOutWithOrWithoutSeconds(t *testing.T) {
 		for _, seconds := range [][2]string{{":37", ":00"}, {":00", ":37"}} {
 			for _, kind := range []desk.ImportKind{desk.ImportedChats, desk.ImportedTickets} {
 				t.Run(fmt.Sprint(name, seconds, kind), func(t *testing.T) {
-					d := newReimportDesk(t, 16)
+					d := newReimportDesk(t, desk.Level)
 					d.importFile(desk.ImportedTickets, zoneHeading+fmt.Sprintf(rows[0], seconds[0]))
 					d.eraseIda()
 					d.assertSkipsErased(kind, zoneHeading+fmt.Sprintf(rows[1], seconds[1]), 0)
@@ -101,23 +100,5 @@ func TestErasureSparesOtherRowsOfItsMinute(t *testing.T) {
 		"2026 7,2026-09-01 10:00:38,tom@a.test,Maps?\n2026 7,2026-09-01 12:00,tom@a.test,Keys?\n")
 	if got := d.lastImport().Done; got != 3 {
 		t.Errorf("got %d added, want 3", got)
-	}
-}
-
-func TestOlderNodeMustNotImportRowsWithoutSeconds(t *testing.T) {
-	for _, erased := range []bool{false, true} {
-		d := newReimportDesk(t, 16)
-		_, err := d.store.Do(t.Context(), desk.Request{Actor: desk.NodeActor("n1"), Command: &desk.NodeUp{Node: "n1", Incarnation: "a", Level: 16}})
-		d.check(err)
-		d.importFile(desk.ImportedChats, zoneHeading+"7,2026-09-01 10:00:37,ida@a.test,An atlas?\n")
-		if erased {
-			d.eraseIda()
-		}
-
-		i := desk.Import{Kind: desk.ImportedChats, At: d.store.Now(), Departments: []desk.FieldValue{{Value: "north"}}}
-		body := strings.NewReader(zoneHeading + "7,2026-09-01 10:00,ida@a.test,An atlas?\n")
-		if _, err := d.Plan(t.Context(), i.Kind, &File{Import: i, Body: body}); !errors.Is(err, errOlderNode) {
-			t.Errorf("erased %t: got %v, want %v", erased, err, errOlderNode)
-		}
 	}
 }

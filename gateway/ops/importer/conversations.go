@@ -58,23 +58,15 @@ func planConversations(ctx context.Context, d *Importer, f *File) (*Plan, error)
 	open := 0
 	older := 0
 	var repeated repeats
-	var allUpgraded, erasedByMinute bool
 	err = d.view(ctx, func(r desk.Reader) (err error) {
 		p.Conversations.Targets = r.ImportTargets(&f.Import)
-		erased := findErasedRows(r, t)
-		if err := checkWorkerCanRead(r, t, erased); err != nil {
-			return err
-		}
-
-		erasedByMinute = erased.hasRounded()
-		repeated = findRepeats(r, t, erased, addsChanged(&f.Import))
+		repeated = findRepeats(r, t, findErasedRows(r, t), addsChanged(&f.Import))
 		for n := count - 1; n >= max(0, count-previewRows); n-- {
 			if repeated.mayPreview(n) {
 				p.Rows = append(p.Rows, p.Conversations.previewRow(t, n, r.StaffNames()))
 			}
 		}
 
-		allUpgraded = r.AllNodesLeaveOutImports()
 		open, older, err = p.Conversations.countByRetention(r, f.At)
 		return err
 	})
@@ -84,7 +76,7 @@ func planConversations(ctx context.Context, d *Importer, f *File) (*Plan, error)
 
 	erased := repeated.count[repeatErased]
 	partial := repeated.count[repeatPartial]
-	same := repeated.count[repeatSame] + repeated.count[repeatRounded] + partial
+	same := repeated.count[repeatSame] + partial
 	exported := repeated.count[repeatExported]
 	changed := repeated.changed()
 
@@ -104,11 +96,7 @@ func planConversations(ctx context.Context, d *Importer, f *File) (*Plan, error)
 	}
 
 	repeated.askAboutChanged(&p.Report, columnOverrides(&f.Import), t)
-	keepsOpen := t.AskAboutUnanswered(&p.Report, repeated.isNew)
-	olderNodeWouldAdd := exported+changed+repeated.count[repeatRounded] > 0 || erasedByMinute
-	if !allUpgraded && (olderNodeWouldAdd || keepsOpen) {
-		return p, &FileError{errOlderNode}
-	}
+	t.AskAboutUnanswered(&p.Report, repeated.isNew)
 
 	first, _ := t.At(0)
 	last, _ := t.At(count - 1)
@@ -147,18 +135,11 @@ func planConversations(ctx context.Context, d *Importer, f *File) (*Plan, error)
 	}
 
 	p.apply = func(ctx context.Context) error {
-		if err := d.storeAsUTF8(ctx, &f.Import, t); err != nil {
-			return err
-		}
-
 		p.Undo = true
 		return d.Begin(ctx, &f.Import)
 	}
 	return p, nil
 }
-
-var errOlderNode = errors.New("a node with an older release may run this import, and would add rows that the desk already has, " +
-	"or close unanswered tickets; import the file " + wording.AfterUpgrade)
 
 func wasOrWere(n int) string {
 	if n == 1 {
@@ -311,7 +292,6 @@ func (d *Importer) readTranscript(ctx context.Context, i *desk.Import, body io.R
 
 	err := d.view(ctx, func(r desk.Reader) error {
 		o.Staff = r.StaffList()
-		o.KeepHidden = !r.CanSkipHiddenRows()
 		targets := r.ImportTargets(i)
 		switch {
 		case len(r.DepartmentNames()) == 0:

@@ -39,7 +39,7 @@ func TestErasedRowStaysOutAfterZoneChange(t *testing.T) {
 		} {
 			for _, kind := range []desk.ImportKind{desk.ImportedChats, desk.ImportedTickets} {
 				t.Run(fmt.Sprint(name, zones, kind), func(t *testing.T) {
-					d := newReimportDesk(t, 16)
+					d := newReimportDesk(t, desk.Level)
 					d.setZone(zones[0])
 					d.importFile(kind, zoneHeading+rows[0])
 					d.eraseIda()

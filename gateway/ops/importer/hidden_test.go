@@ -102,22 +102,6 @@ func TestSkippedHiddenRowNeedsNoAnswer(t *testing.T) {
 	}
 }
 
-// A node of level 16 may continue the import, and would ignore the answer.
-func TestHiddenChatsCannotBeSkippedAtLevel16(t *testing.T) {
-	d := newReimportDesk(t, 16)
-	file := obscuredWorkbook(t, twoChats, sheet.HiddenDoubt)
-	d.answerDoubt(sheet.HiddenDoubt, "skip")
-	if doubt := d.assertRefused(t, desk.ImportedChats, file, sheet.HiddenDoubt); len(doubt.Options) != 1 {
-		t.Errorf("got %+v, want only the option to import", doubt.Options)
-	}
-
-	d.answerDoubt(sheet.HiddenDoubt, "import")
-	d.importFile(desk.ImportedChats, file)
-	if got := len(d.contents().Chats); got != 2 {
-		t.Errorf("got %d chats, want 2", got)
-	}
-}
-
 func TestSumOfSkippedHiddenRowIsFound(t *testing.T) {
 	d := newReimportDesk(t, desk.Level)
 	d.mapColumns(dayChoices)

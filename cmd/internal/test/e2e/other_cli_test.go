@@ -81,7 +81,7 @@ func TestOlderCLI(t *testing.T) {
 // Installing a package replaces the CLI, but does not restart the node.
 func TestOlderNode(t *testing.T) {
 	t.Parallel()
-	for _, commit := range []string{compat.FirstRelease, compat.FourteenthRelease, compat.LastRelease} {
+	for _, commit := range []string{compat.FirstRelease, compat.FifteenthRelease, compat.LastRelease} {
 		t.Run(commit[:7], func(t *testing.T) {
 			t.Parallel()
 			r := startProgram(t, releaseBinary(t, commit), 1)
@@ -94,9 +94,8 @@ func TestOlderNode(t *testing.T) {
 			}
 
 			const refusal = "runs an older release"
-			current.assertRefused(refusal, "replies", "import", table, "--encoding", "macintosh")
-			current.assertRefused(refusal, "replies", "import", table, "--answer", "hidden=skip")
 			if commit != compat.LastRelease {
+				current.assertRefused(refusal, "replies", "import", table, "--encoding", "macintosh")
 				current.assertRefused(refusal, "dept", "add", "enquiries", "--name", "Enquiries")
 				current.assertRefused(refusal, "dept", "set", "reference", "--name", "Enquiries")
 				if out, err := current.run("dept", "list"); err != nil || strings.Contains(out, "Enquiries") {
@@ -105,7 +104,7 @@ func TestOlderNode(t *testing.T) {
 				return
 			}
 
-			current.assertSucceeds("1 new", "replies", "import", table)
+			current.assertSucceeds("1 new", "replies", "import", table, "--encoding", "macintosh", "--answer", "hidden=skip")
 			current.assertSucceeds("Enquiries", "dept", "set", "reference", "--name", "Enquiries")
 		})
 	}
