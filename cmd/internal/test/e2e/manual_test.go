@@ -349,7 +349,7 @@ func (m *manual) firstDay(n0 *machine) {
 	m.t.Helper()
 	m.skip("make package", "TestPackage installs it, on a Debian of its own")
 	m.skip("scp", "the same")
-	n0.assertOutput("see the setup checklist", m.next("refdesk init")+" /var/lib/refdesk") // without a terminal it asks nothing
+	n0.assertOutput("return to the setup checklist", m.next("refdesk init")+" /var/lib/refdesk") // without a terminal it asks nothing
 	n0.systemctl(m.next("systemctl enable"))
 	n0.assertOutput("This desk has a single node", m.next(statusCommand))
 	n0.assertOutput("(reference) is open: mon-sun", m.next("refdesk dept add reference"))
