@@ -102,13 +102,13 @@ TEST_TIMEOUT ?= 2h
 # Property tests use a fixed seed, so that a commit passes or fails in the same way everywhere. The weekly workflow tries new ones.
 export RAPID_SEED ?= 1
 
-# In the whole suite, these start first because they take longest. make test keeps the plain order, in which go test prints its results.
+# In the whole suite, these start first because they take longest.
 LONGEST := $(if $(filter ./...,$(PACKAGES)),./cmd/internal/test/e2e ./cmd/internal/node ./cluster ./gateway/web/staff/board)
 
 # Every target opts in to the tests that need more than Go. Only -short still skips them.
 export REFDESK_INTEGRATION := 1
 
-# This tag makes `make test` leave out the in-package tests of the largest packages, because Go compiles a package again for them.
+# This tag makes `make test` leave out the in-package tests of the staff pages, because Go compiles all the pages again for each.
 TEST_TAGS ?= quick
 
 # go vet is left to `make lint`.
@@ -179,7 +179,7 @@ package-test: package
 
 test: go
 	@echo "Compiling and running the quick tests. make test-integration runs those that are skipped here."
-	@$(GO) test -short -tags "$(TEST_TAGS)" $(TESTFLAGS) $(PACKAGES)
+	@$(GOTESTSUM) --hide-summary=skipped --post-run-command=.ci/count-tests -- -short -tags "$(TEST_TAGS)" $(TESTFLAGS) $(PACKAGES)
 
 quick: test
 
