@@ -8,7 +8,9 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
+	"syscall"
 )
 
 // Build returns the path of the refdesk binary of a commit, given by its full hash. The binary is
@@ -19,13 +21,13 @@ func Build(repository, commit string) (string, error) {
 		if err != nil {
 			return err
 		}
-		return Compile(source, "./cmd/refdesk", binary)
+		return compileRelease(commit, source, "./cmd/refdesk", binary)
 	})
 }
 
 // cached returns the path of the cached binary for key, calling build if there is none. The key
-// must identify all inputs of the build. Concurrent callers may each build, but the rename is
-// atomic, so none sees a partial file.
+// must identify all inputs of the build. Only one build runs at a time, also across processes, because
+// concurrent ones would each compile the dependencies that the releases share.
 func cached(key string, build func(workDir, binary string) error) (string, error) {
 	cacheDir, err := os.UserCacheDir()
 	if err != nil {
@@ -40,6 +42,18 @@ func cached(key string, build func(workDir, binary string) error) (string, error
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return "", err
 	}
+	lock, err := os.Open(dir)
+	if err != nil {
+		return "", err
+	}
+	defer lock.Close()
+	if err := syscall.Flock(int(lock.Fd()), syscall.LOCK_EX); err != nil {
+		return "", err
+	}
+	if _, err := os.Stat(path); err == nil {
+		return path, nil
+	}
+
 	workDir, err := os.MkdirTemp(dir, "build-")
 	if err != nil {
 		return "", err
@@ -98,15 +112,25 @@ func substituteRaft(source string) error {
 
 // Compile builds a main package of a source tree, such as ./cmd/refdesk, as a static binary. It
 // uses the same compiler flags as the Makefile, so that the dependencies are already in the cache.
-func Compile(source, pkg, binary string) error {
-	return run("go", "-C", source, "build", "-trimpath", "-gcflags=all=-dwarf=false", "-o", binary, pkg)
+func Compile(source, pkg, binary string, flags ...string) error {
+	build := []string{"go", "-C", source, "build", "-trimpath", "-ldflags=-s", "-gcflags=all=-dwarf=false"}
+	return run(slices.Concat(build, flags, []string{"-o", binary, pkg})...)
+}
+
+// compileRelease is Compile for a commit's source. Without inlining, its own packages compile in about
+// 40% less time. The last release keeps it, because benchmarks measure that binary.
+func compileRelease(commit, source, pkg, binary string) error {
+	if commit == LastRelease {
+		return Compile(source, pkg, binary)
+	}
+	return Compile(source, pkg, binary, "-gcflags=./...=-dwarf=false -l")
 }
 
 // run runs a build step. It replaces the caller's GOFLAGS, because flags such as -race or -overlay
 // must not affect a cached binary. An empty value would fall back to what `go env -w` has set.
 func run(argv ...string) error {
 	cmd := exec.Command(argv[0], argv[1:]...)
-	cmd.Env = append(os.Environ(), "CGO_ENABLED=0", "GOWORK=off", "GOFLAGS=-buildvcs=false")
+	cmd.Env = append(os.Environ(), "CGO_ENABLED=0", "GOWORK=off", "GOGC=400", "GOFLAGS=-buildvcs=false")
 
 	if output, err := cmd.CombinedOutput(); err != nil {
 		return fmt.Errorf("%s: %w\n%s", strings.Join(argv, " "), err, output)

@@ -144,7 +144,7 @@ func programOf(t *testing.T, commit, main string) probe {
 		if err := os.WriteFile(filepath.Join(source, "cmd/program.go"), []byte(main), 0o600); err != nil {
 			return err
 		}
-		return Compile(source, "cmd/program.go", binary)
+		return compileRelease(commit, source, "cmd/program.go", binary)
 	})
 	if err != nil {
 		t.Fatal(err)

@@ -84,7 +84,7 @@ func buildProbe(release Release, workDir, binary string) error {
 		return err
 	}
 
-	return Compile(source, "probe.go", binary)
+	return compileRelease(release.Commit, source, "probe.go", binary)
 }
 
 // recordTypes returns the names of the record types in a source tree.
