@@ -8,8 +8,9 @@ import (
 	"net/netip"
 	"time"
 
-	lru "github.com/hashicorp/golang-lru/v2"
 	"golang.org/x/time/rate"
+
+	"refdesk/cluster/lib/lru"
 )
 
 // Each source network has a token bucket. An email costs one token, and one more for every
@@ -23,11 +24,11 @@ const (
 
 // sourceQuotas holds the buckets of recently seen networks. It is safe for concurrent use.
 type sourceQuotas struct {
-	buckets *lru.Cache[netip.Prefix, *rate.Limiter]
+	buckets lru.Cache[netip.Prefix, *rate.Limiter]
 }
 
 func newSourceQuotas() sourceQuotas {
-	buckets, _ := lru.New[netip.Prefix, *rate.Limiter](maxSources) // fails only for a size below 1
+	buckets := lru.New[netip.Prefix, *rate.Limiter](maxSources)
 	return sourceQuotas{buckets}
 }
 

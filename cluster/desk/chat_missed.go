@@ -141,7 +141,7 @@ func (r Reader) MissedPage(department string, p PageRequest) (out Page[MissedCha
 		return out
 	}
 
-	found := r.chatsByWait(Missed, department).page(r.src, p)
+	found := chatsByWait(r, Missed, department).page(r.src, p)
 	out.Before = found.Before
 	out.After = found.After
 	for _, chat := range found.Rows {
@@ -224,7 +224,7 @@ func (r Reader) WaitingQuestion(chat *Chat) *ChatMessage {
 }
 
 // chatsByWait returns the chats in a state that the actor may read, longest waiting first.
-func (r Reader) chatsByWait(state ChatState, department string) *listing[Chat, *Chat] {
+func chatsByWait(r Reader, state ChatState, department string) *listing[Chat, *Chat] {
 	l := &listing[Chat, *Chat]{
 		sortKey: func(chat *Chat) string { return string(key("").num(uint64(chat.Queued)).num(chat.Number)) },
 		keySize: 16,

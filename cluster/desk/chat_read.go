@@ -126,7 +126,7 @@ func (r Reader) ChatPage(f ChatFilter, p PageRequest) Page[*Chat] {
 		return l.page(r.src, p)
 	}
 
-	l := r.chatsByWait(f.State, f.Department)
+	l := chatsByWait(r, f.State, f.Department)
 	l.keep = func(chat *Chat) bool {
 		involved := chat.Owner == f.Excluding || chat.Offer.To == f.Excluding || slices.Contains(chat.Joined, f.Excluding)
 		if f.Excluding != "" && involved {

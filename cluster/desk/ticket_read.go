@@ -167,7 +167,7 @@ func (r Reader) AnsweredElsewhere(t *Ticket) bool {
 
 // Tickets lists tickets, most recent state change first. With f.Waiting the order is reversed.
 func (r Reader) Tickets(f TicketFilter) []*Ticket {
-	l := r.ticketListing(f)
+	l := ticketListing(r, f)
 	if f.Limit <= 0 {
 		f.Limit = 100
 	}
@@ -185,7 +185,7 @@ func (r Reader) Tickets(f TicketFilter) []*Ticket {
 // TicketPage is the paginated form of Tickets. It ignores f.Limit, and uses f.Before only if p.From
 // is empty.
 func (r Reader) TicketPage(f TicketFilter, p PageRequest) Page[*Ticket] {
-	l := r.ticketListing(f)
+	l := ticketListing(r, f)
 	if p.From == "" && f.Before != nil {
 		p.From = l.sortKey(f.Before)
 	}
@@ -193,7 +193,7 @@ func (r Reader) TicketPage(f TicketFilter, p PageRequest) Page[*Ticket] {
 }
 
 // ticketListing builds the listing for a filter.
-func (r Reader) ticketListing(f TicketFilter) *listing[Ticket, *Ticket] {
+func ticketListing(r Reader, f TicketFilter) *listing[Ticket, *Ticket] {
 	handles := r.cachedTicketAccess()
 	cache := newDepartmentCache(r.src)
 	l := &listing[Ticket, *Ticket]{

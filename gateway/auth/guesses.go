@@ -6,7 +6,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/hashicorp/golang-lru/v2/simplelru"
+	"refdesk/cluster/lib/lru"
 )
 
 // An account's owner is alerted after guessAlertThreshold wrong passwords from unknown browsers
@@ -23,7 +23,7 @@ type guessCounter struct {
 	alerts chan string
 
 	mu     sync.Mutex
-	counts *simplelru.LRU[string, guessCount]
+	counts lru.Cache[string, guessCount]
 }
 
 type guessCount struct {
@@ -33,7 +33,7 @@ type guessCount struct {
 }
 
 func newGuessCounter() *guessCounter {
-	return &guessCounter{alerts: make(chan string, guessAlertQueue), counts: newLRU[string, guessCount](maxGuessAccounts)}
+	return &guessCounter{alerts: make(chan string, guessAlertQueue), counts: lru.New[string, guessCount](maxGuessAccounts)}
 }
 
 // PasswordGuessingAlerts yields the accounts whose owners should be alerted to password guessing.

@@ -12,11 +12,11 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	lru "github.com/hashicorp/golang-lru/v2"
 	"github.com/xdg-go/scram"
 	"golang.org/x/text/secure/precis"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lib/lru"
 )
 
 // plainExchange is one exchange of SASL PLAIN (RFC 4616): authzid NUL authcid NUL password, in one message.
@@ -107,13 +107,13 @@ const cacheSize = 4096
 // still compared with the current devices, so revocation takes effect immediately.
 type plainCache struct {
 	secret  [32]byte
-	entries *lru.Cache[[32]byte, []byte]
+	entries lru.Cache[[32]byte, []byte]
 }
 
 func newPlainCache() *plainCache {
 	c := &plainCache{}
-	c.entries, _ = lru.New[[32]byte, []byte](cacheSize) // fails only if the size isn't positive
-	rand.Read(c.secret[:])                              // never fails (crypto/rand)
+	c.entries = lru.New[[32]byte, []byte](cacheSize)
+	rand.Read(c.secret[:]) // never fails (crypto/rand)
 	return c
 }
 

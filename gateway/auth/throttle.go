@@ -8,9 +8,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/hashicorp/golang-lru/v2/simplelru"
-
 	"refdesk/cluster/lib/lifetime"
+	"refdesk/cluster/lib/lru"
 )
 
 // The limits of a throttle.
@@ -39,7 +38,7 @@ type throttle struct {
 	maxDelay time.Duration // between two attempts
 
 	mu       sync.Mutex
-	failures *simplelru.LRU[source, *failures]
+	failures lru.Cache[source, *failures]
 }
 
 type failures struct {
@@ -51,7 +50,7 @@ type failures struct {
 }
 
 func newThrottle(maxDelay time.Duration) *throttle {
-	return &throttle{maxDelay: maxDelay, failures: newLRU[source, *failures](maxSources)}
+	return &throttle{maxDelay: maxDelay, failures: lru.New[source, *failures](maxSources)}
 }
 
 // entry returns the entry of a source. The caller holds mu.
@@ -179,13 +178,4 @@ func (a *attempt) succeeded() {
 	defer a.t.mu.Unlock()
 	a.f.n = 0
 	a.f.next = time.Time{}
-}
-
-// newLRU returns a map of limited size that drops the least recently used entry.
-func newLRU[K comparable, V any](size int) *simplelru.LRU[K, V] {
-	m, err := simplelru.NewLRU[K, V](size, nil)
-	if err != nil {
-		panic(err) // the size isn't positive
-	}
-	return m
 }

@@ -8,9 +8,8 @@ import (
 	"strings"
 	"time"
 
-	lru "github.com/hashicorp/golang-lru/v2"
-
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lib/lru"
 	"refdesk/gateway/ops/readaudit"
 	"refdesk/gateway/ops/ticketops"
 )
@@ -47,14 +46,14 @@ type Console struct {
 	opts          Options
 	grammar       *grammar
 	sharedGrammar *grammar // used instead of grammar if several libraries share the desk
-	lists         *lru.Cache[listKey, *numberedList]
-	chatLists     *lru.Cache[listKey, []*numberedList] // the newest first; see list_chats.go
-	undoOffers    *lru.Cache[string, undoOffer]        // by account
-	sendOffers    *lru.Cache[sendOfferKey, sendOffer]
-	refusedCcs    *lru.Cache[draftKey, refusedCc]
-	incomplete    *lru.Cache[draftKey, incompleteDraft]
-	unknownWords  *lru.Cache[draftKey, int]    // see countUnknownWords
-	otherActions  *lru.Cache[draftKey, string] // see rememberTicketAction
+	lists         lru.Cache[listKey, *numberedList]
+	chatLists     lru.Cache[listKey, []*numberedList] // the newest first; see list_chats.go
+	undoOffers    lru.Cache[string, undoOffer]        // by account
+	sendOffers    lru.Cache[sendOfferKey, sendOffer]
+	refusedCcs    lru.Cache[draftKey, refusedCc]
+	incomplete    lru.Cache[draftKey, incompleteDraft]
+	unknownWords  lru.Cache[draftKey, int]    // see countUnknownWords
+	otherActions  lru.Cache[draftKey, string] // see rememberTicketAction
 	audit         *readaudit.Log
 	tickets       *ticketops.Service
 	onPages       bool // see ForWeb
@@ -62,27 +61,19 @@ type Console struct {
 
 // New creates a console on a store. now is the clock for ages and times in texts.
 func New(store desk.Store, now func() desk.Time, opts Options) *Console {
-	lists, _ := lru.New[listKey, *numberedList](maxLists) // fails only if the size is not positive
-	chatLists, _ := lru.New[listKey, []*numberedList](maxLists)
-	undoOffers, _ := lru.New[string, undoOffer](maxLists)
-	sendOffers, _ := lru.New[sendOfferKey, sendOffer](maxLists)
-	refusedCcs, _ := lru.New[draftKey, refusedCc](maxLists)
-	incomplete, _ := lru.New[draftKey, incompleteDraft](maxLists)
-	unknownWords, _ := lru.New[draftKey, int](maxLists)
-	otherActions, _ := lru.New[draftKey, string](maxLists)
 	audit := readaudit.New(store, now, opts.RetryAudit)
 	return &Console{
 		store:         store,
 		clock:         now,
 		opts:          opts,
-		lists:         lists,
-		chatLists:     chatLists,
-		undoOffers:    undoOffers,
-		sendOffers:    sendOffers,
-		refusedCcs:    refusedCcs,
-		incomplete:    incomplete,
-		unknownWords:  unknownWords,
-		otherActions:  otherActions,
+		lists:         lru.New[listKey, *numberedList](maxLists),
+		chatLists:     lru.New[listKey, []*numberedList](maxLists),
+		undoOffers:    lru.New[string, undoOffer](maxLists),
+		sendOffers:    lru.New[sendOfferKey, sendOffer](maxLists),
+		refusedCcs:    lru.New[draftKey, refusedCc](maxLists),
+		incomplete:    lru.New[draftKey, incompleteDraft](maxLists),
+		unknownWords:  lru.New[draftKey, int](maxLists),
+		otherActions:  lru.New[draftKey, string](maxLists),
 		audit:         audit,
 		tickets:       ticketops.New(store, audit, opts.IsOwnAddress),
 		grammar:       newGrammar(commands),

@@ -9,9 +9,8 @@ import (
 	"fmt"
 	"time"
 
-	lru "github.com/hashicorp/golang-lru/v2"
-
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lib/lru"
 )
 
 const (
@@ -27,13 +26,13 @@ type Log struct {
 
 	// recent caches when each read was last audited, to avoid proposing a command for every repeat.
 	// It is only an optimisation: the desk deduplicates audit entries itself.
-	recent *lru.Cache[string, desk.Time]
+	recent lru.Cache[string, desk.Time]
 }
 
 // New returns a Log. retry takes the entries that could not be committed. It must not block, and may
 // be nil.
 func New(store desk.Store, now func() desk.Time, retry func(desk.Actor, desk.RecordAccess)) *Log {
-	recent, _ := lru.New[string, desk.Time](maxRecent) // fails only if the size is not positive
+	recent := lru.New[string, desk.Time](maxRecent)
 	return &Log{store: store, now: now, retry: retry, recent: recent}
 }
 

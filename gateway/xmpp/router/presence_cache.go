@@ -8,9 +8,8 @@ import (
 	"slices"
 	"sync"
 
-	lru "github.com/hashicorp/golang-lru/v2"
-
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lib/lru"
 	"refdesk/gateway/format/xmpp"
 	"refdesk/gateway/format/xmpp/element"
 )
@@ -25,7 +24,7 @@ const (
 // session event, so without it a burst of sign-ins would make each one load and hold the same data.
 type presenceCache struct {
 	r     *Router
-	bySeq *lru.Cache[uint64, *cachedSession]
+	bySeq lru.Cache[uint64, *cachedSession]
 
 	mu        sync.Mutex
 	announced map[string]string // by session ID: the full JID announced to local clients
@@ -41,7 +40,7 @@ type cachedSession struct {
 }
 
 func newPresenceCache(r *Router) *presenceCache {
-	bySeq, _ := lru.New[uint64, *cachedSession](maxCachedEvents) // fails only if the size isn't positive
+	bySeq := lru.New[uint64, *cachedSession](maxCachedEvents)
 	return &presenceCache{r: r, bySeq: bySeq, announced: map[string]string{}}
 }
 
