@@ -72,16 +72,15 @@ func buildProbe(release Release, workDir, binary string) error {
 		return err
 	}
 
-	var fill bytes.Buffer
 	data := map[string]any{"Level": release.Level, "Records": records}
-	if err := template.Must(template.New("fill").Parse(probeFill)).Execute(&fill, data); err != nil {
-		return err
-	}
-	if err := os.WriteFile(filepath.Join(source, "cluster/desk/probe_fill.go"), fill.Bytes(), 0o600); err != nil {
-		return err
-	}
-	if err := os.WriteFile(filepath.Join(source, "probe.go"), []byte(probeMain), 0o600); err != nil {
-		return err
+	for path, text := range map[string]string{"cluster/desk/probe_fill.go": probeFill, "probe.go": probeMain} {
+		var filled bytes.Buffer
+		if err := template.Must(template.New(path).Parse(text)).Execute(&filled, data); err != nil {
+			return err
+		}
+		if err := os.WriteFile(filepath.Join(source, path), filled.Bytes(), 0o600); err != nil {
+			return err
+		}
 	}
 
 	return compileRelease(release.Commit, source, "probe.go", binary)
