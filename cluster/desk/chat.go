@@ -138,8 +138,13 @@ type Chat struct {
 	// ClearedSeq is the desk's seq when the patron cleared the chat, or 0; see ClearChat.
 	ClearedSeq uint64 `since:"16"`
 
-	// LeftSeq is the desk's seq when the patron last ended the chat, or 0. Earlier messages count as seen.
+	// LeftSeq is the desk's seq when the patron last ended the chat, or LeaveChat.Seen, or 0. Earlier messages
+	// count as seen.
 	LeftSeq uint64 `since:"17"`
+
+	// PatronSeen is the seq up to which the patron had seen the chat when they wrote. It is 0 if their last
+	// message did not say; see seenByWriting.
+	PatronSeen uint64 `since:"18"`
 
 	// StaffEmailSeq is the desk's seq when staff last changed the patron's address, in the chat or its
 	// ticket, or 0; see readUpTo.

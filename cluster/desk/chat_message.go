@@ -42,6 +42,8 @@ type ChatMessage struct {
 	Holding bool `since:"6"`
 
 	Answers PreChatSpan `since:"6"` // the part of Text that answers pre-chat questions
+
+	seen uint64 // PostChatMessage.Seen, while the message is being added
 }
 
 func (m *ChatMessage) table() Table        { return "line" }
@@ -69,7 +71,7 @@ func (s *state) addChatMessage(chat *Chat, m ChatMessage) Result {
 	add(s, &m)
 	switch {
 	case m.From == FromPatron:
-		chat.PatronSeq = m.Seq
+		chat.notePatronMessage(m.Seq, m.seen)
 		chat.OutOfReach = false
 		s.expectOwner(chat)
 		s.stopSilenceTimer(chat)
@@ -116,6 +118,9 @@ type PostChatMessage struct {
 
 	Holding bool `since:"6"`  // see ChatMessage.Holding; the front end decides
 	Danger  bool `since:"17"` // see Chat.Danger; the front end decides
+
+	// Seen is the seq up to which a patron had seen the chat when they sent the message; 0 = all of it.
+	Seen uint64 `since:"18"`
 }
 
 // asSent returns a copy without Holding and Danger, which can differ between retries.
@@ -138,7 +143,7 @@ func (x *PostChatMessage) apply(s *state) (Result, error) {
 		}
 
 		chat.Danger = chat.Danger || x.Danger
-		return s.addPatronText(chat, x.ID, x.Text)
+		return s.addPatronMessage(chat, ChatMessage{Kind: TextMessage, ID: x.ID, Text: x.Text, seen: x.Seen})
 	}
 
 	if result, ok := s.resentReply(x.Resend); ok {

@@ -108,7 +108,8 @@ func (s *state) detach(chat *Chat, node string) Result {
 // owner is notified.
 type LeaveChat struct {
 	Chat   uint64
-	Helped bool `since:"5"` // the patron found the answer, so a waiting chat needs no follow-up
+	Helped bool   `since:"5"`  // the patron found the answer, so a waiting chat needs no follow-up
+	Seen   uint64 `since:"18"` // as PostChatMessage.Seen, when they ended the chat
 }
 
 func (x *LeaveChat) apply(s *state) (Result, error) {
@@ -119,7 +120,12 @@ func (x *LeaveChat) apply(s *state) (Result, error) {
 	if _, over := chat.ended(); !over || chat.State == Missed {
 		chat.CloseReason = EndedLeft
 	}
-	chat.LeftSeq = s.meta.Seq
+
+	seen := min(cmp.Or(x.Seen, s.meta.Seq), s.meta.Seq)
+	chat.LeftSeq = max(chat.LeftSeq, seen)
+	if x.Seen != 0 || len(chat.Attached) > 0 { // even if the widget has not acknowledged it yet
+		chat.Received = max(chat.Received, seen)
+	}
 	put(s, chat)
 
 	if x.Helped && chat.State == Waiting {
@@ -130,13 +136,14 @@ func (x *LeaveChat) apply(s *state) (Result, error) {
 	if len(chat.Attached) > 0 {
 		chat.Attached = nil
 		chat.Detached = s.now
-		// Assume that the patron has read everything, even if the widget has not acknowledged it
-		// yet.
-		chat.Received = s.meta.Seq
 		put(s, chat)
 	}
 
-	return s.patronGone(chat, ValueLeft), nil
+	result := s.patronGone(chat, ValueLeft)
+	if x.Seen != 0 && chat.EndTime() != 0 && !hasTimer(s.tx, TimerAnswer, chat.Number) {
+		result = result.and(s.scheduleAnswerMail(chat))
+	}
+	return result, nil
 }
 
 // patronGone handles a patron's departure. A waiting chat ends, as missed if it was unanswered. The
@@ -156,7 +163,12 @@ func (s *state) patronGone(chat *Chat, why string) Result {
 		if s.answered(chat) {
 			return s.endAnswered(chat)
 		}
-		return s.markMissed(chat)
+
+		result := s.markMissed(chat)
+		if s.hasOvertakenMessage(chat) {
+			result = result.and(s.scheduleAnswerMail(chat))
+		}
+		return result
 	case Claimed:
 		result := s.emitChat(chat, false, Event{Kind: PatronGone, Value: why})
 		if chat.Silent == notSilent && !hasTimer(s.tx, TimerSilent, chat.Number) {

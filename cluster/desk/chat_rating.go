@@ -16,13 +16,12 @@ func (x *RateChat) apply(s *state) (Result, error) {
 		return Result{}, err
 	}
 
-	endedByPatron := chat.Answered && chat.Left()
 	switch {
 	case x.Score < 1 || x.Score > 5:
 		return Result{}, refuseField(Invalid, "score")
 	case x.Comment != "" && checkText(x.Comment, "comment") != nil:
 		return Result{}, refuseField(Invalid, "comment")
-	case chat.Masked || (chat.State != Closed && !endedByPatron):
+	case !chat.CanBeRated():
 		return Result{}, &Error{Code: NotAllowed, Field: FieldClosed, Chat: chat.Number}
 	}
 
@@ -31,6 +30,9 @@ func (x *RateChat) apply(s *state) (Result, error) {
 	put(s, chat)
 	return s.emitChat(chat, true, Event{Kind: ChatRated, N: x.Score}), nil
 }
+
+// CanBeRated reports whether RateChat accepts a rating.
+func (c *Chat) CanBeRated() bool { return !c.Masked && (c.State == Closed || (c.Answered && c.Left())) }
 
 // RatingDepartment returns the department whose per-person statistics include the chat's rating. It
 // returns "" for an unrated chat, and for one that a partner library answered.

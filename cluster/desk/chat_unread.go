@@ -2,12 +2,16 @@
 
 package desk
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // This file decides which staff messages a patron has missed; chat_answer.go emails them. A message is
 // undelivered until the patron's browser acknowledges it (Chat.Received), and unseen until an open
 // panel on a visible page has displayed it (Chat.Shown). Writing or ending the chat counts as having
-// seen everything earlier.
+// seen everything earlier, unless the client says how much it had shown by then: a file, or a message that
+// waited for a connection, can arrive after an answer that the patron never saw.
 
 // maxUnread is how many of a chat's newest messages are searched for unread ones.
 const maxUnread = 200
@@ -15,6 +19,18 @@ const maxUnread = 200
 // tracksDisplay reports whether the desk knows what a chat's patron has seen. The widget reports the
 // question as displayed, but an API client may never report any message.
 func (c *Chat) tracksDisplay() bool { return c.Shown != 0 }
+
+// seenByWriting returns the seq up to which the patron's own messages prove that they have seen a chat.
+func (c *Chat) seenByWriting() uint64 { return cmp.Or(c.PatronSeen, c.PatronSeq) }
+
+// notePatronMessage records the patron's message with a seq. seen is PostChatMessage.Seen.
+func (c *Chat) notePatronMessage(seq, seen uint64) {
+	if seen != 0 {
+		seen = max(c.seenByWriting(), min(seen, seq))
+	}
+	c.PatronSeen = seen
+	c.PatronSeq = seq
+}
 
 // isBanned reports whether a chat ended with a ban, after which nothing is emailed from it.
 func (c *Chat) isBanned() bool { return c.CloseReason == EndedBanned }
@@ -36,7 +52,8 @@ func (s *state) unreadMessages(chat *Chat) []*ChatMessage {
 	var out []*ChatMessage
 	for _, m := range find[ChatMessage](s, Range{Prefix: string(chatKey(chat.Number)), Limit: maxUnread, Desc: true}) {
 		fetched := chat.Received == 0 && m.At < polled && m.Seq == chat.receivable(m.Seq)
-		if m.Number <= mailed || m.From == FromPatron || m.Seq <= read || fetched {
+		repliedTo := m.Seq <= chat.PatronSeen || (m.From == FromPatron && chat.PatronSeen == 0)
+		if m.Number <= mailed || repliedTo || m.Seq <= read || fetched {
 			break
 		}
 		if m.isForPatron() {
@@ -46,6 +63,12 @@ func (s *state) unreadMessages(chat *Chat) []*ChatMessage {
 
 	slices.Reverse(out)
 	return out
+}
+
+// hasOvertakenMessage reports whether an unread message is older than the patron's last one.
+func (s *state) hasOvertakenMessage(chat *Chat) bool {
+	unread := s.unreadMessages(chat)
+	return len(unread) > 0 && unread[0].Seq < chat.PatronSeq
 }
 
 // isForPatron reports whether staff sent the message to the patron, and have not withdrawn it.
@@ -90,7 +113,7 @@ func (r Reader) WithholdsUnseen(chat *Chat) bool {
 		withheldUpTo = min(withheldUpTo, chat.StaffEmailSeq)
 	}
 
-	seen := max(chat.Shown, chat.LeftSeq, chat.PatronSeq)
+	seen := max(chat.Shown, chat.LeftSeq, chat.seenByWriting())
 	for m := range messagesBack(r.src, chat.Number) {
 		if m.Seq <= seen {
 			break
@@ -133,7 +156,7 @@ func (s *state) writtenBeforeLeaving(chat *Chat, messages []*ChatMessage) bool {
 
 // hasReadStaffMessage reports whether a chat's patron has seen any message from staff.
 func (s *state) hasReadStaffMessage(chat *Chat) bool {
-	seen := max(chat.Shown, chat.LeftSeq, chat.PatronSeq)
+	seen := max(chat.Shown, chat.LeftSeq, chat.seenByWriting())
 	for m := range each[ChatMessage](s.tx, Range{Prefix: string(chatKey(chat.Number)), Limit: chatMessagePageSize}) {
 		if m.Seq > seen || m.isForPatron() {
 			return m.Seq <= seen

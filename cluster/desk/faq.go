@@ -211,7 +211,12 @@ func (s *state) discardFAQ(faq *FAQ) {
 type VoteFAQ struct {
 	Slug string
 	Up   bool
+
+	Changed bool `since:"18"` // it replaces the visitor's opposite vote
 }
+
+// CanChangeVotes reports whether VoteFAQ.Changed has any effect.
+func (r Reader) CanChangeVotes() bool { return featureChangedVotes.enabledAt(FeatureLevel(r.src)) }
 
 func (x *VoteFAQ) apply(s *state) (Result, error) {
 	faq := get[FAQ](s, faqKey(x.Slug))
@@ -219,10 +224,14 @@ func (x *VoteFAQ) apply(s *state) (Result, error) {
 		return Result{}, refuseField(NotFound, FieldSlug)
 	}
 
+	chosen, other := &faq.Down, &faq.Up
 	if x.Up {
-		faq.Up++
-	} else {
-		faq.Down++
+		chosen, other = other, chosen
+	}
+
+	*chosen++
+	if x.Changed && *other > 0 {
+		*other--
 	}
 
 	put(s, faq)

@@ -15,4 +15,7 @@ func (f feature) enabledAt(level uint64) bool { return level >= uint64(f) }
 const (
 	// featureSweepsComplete means that RaiseLevel has finished the sweeps of migrateBatch, so Expire skips them.
 	featureSweepsComplete feature = level18
+
+	// featureChangedVotes lets a visitor replace their vote on an FAQ; see VoteFAQ.Changed.
+	featureChangedVotes feature = level18
 )

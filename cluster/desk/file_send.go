@@ -105,6 +105,7 @@ type PostFile struct {
 	Size   uint64
 	Resend string // as PostChatMessage.Resend
 	Text   string // text by staff, posted as a message before the file; "" = none
+	Seen   uint64 `since:"18"` // as PostChatMessage.Seen, when the upload began
 }
 
 func (x *PostFile) fileHashes() []string { return []string{x.Hash} }
@@ -135,7 +136,10 @@ func (x *PostFile) apply(s *state) (Result, error) {
 		if x.Text != "" {
 			return Result{}, refuseField(Invalid, FieldText)
 		}
-		return s.sendFile(chat, x, func(m ChatMessage) (Result, error) { return s.addPatronMessage(chat, m) })
+		return s.sendFile(chat, x, func(m ChatMessage) (Result, error) {
+			m.seen = x.Seen
+			return s.addPatronMessage(chat, m)
+		})
 	}
 
 	if result, ok := s.resentReply(x.Resend); ok {

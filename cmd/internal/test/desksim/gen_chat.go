@@ -107,6 +107,7 @@ func (s *simulation) patronGenerators() []generator {
 		{8, byPatron, func() desk.Command {
 			post := &desk.PostChatMessage{Chat: s.chat(), ID: s.newID(), Kind: desk.TextMessage, Text: s.text()}
 			post.Danger = suggestsDanger(post.Text)
+			post.Seen = maybe(s, s.seq())
 			return post
 		}},
 		{1, byPatron, func() desk.Command {
@@ -118,11 +119,12 @@ func (s *simulation) patronGenerators() []generator {
 				Name: s.fileName(),
 				Type: "application/pdf",
 				Size: 100,
+				Seen: maybe(s, s.seq()),
 			}
 		}},
 		{2, byPatron, func() desk.Command { return &desk.AttachPatron{Chat: s.chat(), Node: s.node()} }},
 		{3, byPatron, func() desk.Command { return &desk.DetachPatron{Chat: s.chat(), Node: s.node()} }},
-		{2, byPatron, func() desk.Command { return &desk.LeaveChat{Chat: s.chat(), Helped: s.chance(25)} }},
+		{2, byPatron, func() desk.Command { return &desk.LeaveChat{Chat: s.chat(), Helped: s.chance(25), Seen: maybe(s, s.seq())} }},
 		{1, byPatron, func() desk.Command { return &desk.ClearChat{Chat: s.chat()} }},
 		{2, byPatron, func() desk.Command {
 			return &desk.SetContact{Chat: s.chat(), Name: maybe(s, s.name()), Email: maybe(s, s.email())}

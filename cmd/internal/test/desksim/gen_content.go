@@ -59,7 +59,7 @@ func (s *simulation) faqGenerators() []generator {
 			faq := pickAny[desk.FAQ](s)
 			return &desk.RenameFAQTopic{Slug: faq.Slug, Was: oneOf(s, append([]string{"Loans"}, faq.Topics...)...), Now: oneOf(s, "Loans", "Rooms")}
 		}},
-		{1, byPatron, func() desk.Command { return &desk.VoteFAQ{Slug: s.id(), Up: s.flip()} }},
+		{1, byPatron, func() desk.Command { return &desk.VoteFAQ{Slug: s.id(), Up: s.flip(), Changed: s.chance(20)} }},
 		{1, byNode, func() desk.Command { return &desk.CountFAQViews{Slug: s.id(), Views: s.upTo(5)} }},
 		{2, byNode, func() desk.Command {
 			return &desk.CountFAQMiss{Query: oneOf(s, s.subject(), s.text()), Library: s.libraryID()}
