@@ -18,6 +18,11 @@ import (
 // openPageOf connects a page that names an account, with the admin's cookie. It returns a function
 // that waits for a frame of a type.
 func (d *agingDesk) openPageOf(account string) (await func(kind string) string) {
+	return d.openPage(map[string]any{"account": account})
+}
+
+// openPage is like openPageOf, with the given fields in its hello.
+func (d *agingDesk) openPage(hello map[string]any) (await func(kind string) string) {
 	ctx, cancel := context.WithTimeout(d.t.Context(), testenv.Timeout)
 	d.t.Cleanup(cancel)
 
@@ -30,7 +35,9 @@ func (d *agingDesk) openPageOf(account string) (await func(kind string) string) 
 	})
 	d.must(err)
 	d.t.Cleanup(func() { _ = conn.CloseNow() })
-	d.must(wsjson.Write(ctx, conn, map[string]any{"type": "hello", "page": "page-of-" + account, "account": account, "holds": true}))
+	hello["type"] = "hello"
+	hello["page"] = d.newID()
+	d.must(wsjson.Write(ctx, conn, hello))
 
 	return func(kind string) string {
 		for {

@@ -11,7 +11,7 @@ import (
 	"refdesk/gateway/console"
 )
 
-// maxIntroMessages is how many messages of a chat its introduction quotes.
+// maxIntroMessages is how many messages of a chat its ticket's introduction quotes.
 const maxIntroMessages = 50
 
 // deliverMessage delivers a chat message to a participant. The sender's other clients get a carbon.
@@ -188,7 +188,6 @@ func (m *member) introduction(r desk.Reader, e desk.Event, hint string, now desk
 	}
 
 	messages = slices.DeleteFunc(messages, func(m *desk.ChatMessage) bool { return m.Seq > e.Seq })
-	messages = messages[len(messages)-min(len(messages), maxIntroMessages):]
 	text := console.Intro(r, m.account, chat, hint, m.r.withFiles(r, messages), now)
 	if notice := console.AddressNotice(r, chat); notice != "" {
 		text += "\n" + notice

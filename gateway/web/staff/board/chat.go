@@ -59,6 +59,8 @@ type chatState struct {
 	TypedEmails   []string `json:"typed_emails,omitempty"`   // addresses in the patron's messages, to offer
 	Idle          bool     `json:"idle,omitempty"`           // the chat closes unless the connected patron responds
 
+	ReadsOnly bool `json:"reads_only,omitempty"` // the user does not take part, so new messages do not alert them
+
 	foreign     bool // a colleague's chat that the user has not joined, so reading it is audited
 	quietTicket bool // see desk.Ticket.Quiet
 }
@@ -168,6 +170,7 @@ func readChat(r desk.Reader, number uint64, who *session.Identity, now desk.Time
 	}
 
 	state.foreign = chat.IsNonParticipant(who.Account)
+	state.ReadsOnly = state.foreign || chat.State == desk.Waiting
 	state.Writable = chat.State == desk.Claimed && (state.Mine || slices.Contains(chat.Joined, who.Account))
 	state.Owner = name(chat.Owner)
 	for _, a := range chat.Helpers() {

@@ -4,20 +4,22 @@ package board
 
 import (
 	"context"
+	"math"
 	"time"
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lib/lifetime"
 	"refdesk/gateway/web"
-	"refdesk/gateway/wording"
 )
 
-// maxMessages is how many of a chat's messages are sent when it is opened.
+// maxMessages is how many of a chat's messages are sent at once.
 const maxMessages = 500
 
 // followedChat is a chat that a page has open.
 type followedChat struct {
-	stop       func()    // stops forwarding typing notifications
+	stop       func()    // stops forwarding changes and typing notifications
+	sent       uint64    // the page has the current text of the messages up to this number
+	stale      bool      // the chat may have changed since it was sent
 	writable   bool      // the user may write to the patron
 	needsAudit bool      // a colleague's chat whose read is not yet in the audit log
 	typedAt    time.Time // when the patron last typed; zero if they have stopped
@@ -32,15 +34,8 @@ func (feed *eventFeed) ifOpen(chat uint64, f func(*followedChat)) {
 	}
 }
 
-// follows reports whether the page has a chat open.
-func (feed *eventFeed) follows(chat uint64) bool {
-	feed.mu.Lock()
-	defer feed.mu.Unlock()
-	return feed.open[chat] != nil
-}
-
-// openChat subscribes the page to a chat and sends its state and the messages numbered above after.
-func (feed *eventFeed) openChat(ctx context.Context, chat, after uint64) error {
+// openChat subscribes the page to a chat, and sends it.
+func (feed *eventFeed) openChat(ctx context.Context, chat uint64) error {
 	// Wait for the event subscription. Otherwise anything that happens between the read below and
 	// the start of the subscription would be lost.
 	if !lifetime.Wait(ctx, feed.subscribed) {
@@ -50,24 +45,76 @@ func (feed *eventFeed) openChat(ctx context.Context, chat, after uint64) error {
 		return web.BadRequest("That chat can't be opened on this page.")
 	}
 
-	// Later changes now arrive as events, and this read covers all earlier ones.
-	frame := serverFrame{Type: "chat", Chat: chat}
-	err := feed.view(ctx, func(r desk.Reader) (err error) {
-		frame.Seq = r.Cursor().Seq
-		frame.Head, err = feed.readChatState(r, chat)
-		if err != nil {
-			return err
+	// Later changes now invalidate the chat, and this read covers all earlier ones.
+	feed.ifOpen(chat, func(c *followedChat) { c.sent = 0 })
+	return feed.sendChat(ctx, chat)
+}
+
+// invalidateChat makes the next refresh send an event's chat, with any messages that the event changed.
+func (feed *eventFeed) invalidateChat(e *desk.Event) {
+	feed.ifOpen(e.Chat, func(c *followedChat) {
+		c.stale = true
+		switch e.Kind {
+		case desk.ChatMessageRedacted:
+			c.sent = min(c.sent, e.MessageNumber-1)
+		case desk.ChatMasked, desk.ConversationGone:
+			c.sent = 0
 		}
-		frame.Lines, err = feed.client.board.readMessages(r, chat, after, maxMessages, feed.client.who.Account)
-		return err
 	})
+}
+
+// sendChat sends the state of an open chat, together with the messages that the page lacks.
+func (feed *eventFeed) sendChat(ctx context.Context, chat uint64) error {
+	feed.sendingChat.Lock()
+	defer feed.sendingChat.Unlock()
+
+	var followed *followedChat
+	var after uint64
+	feed.ifOpen(chat, func(c *followedChat) {
+		followed = c
+		after = c.sent
+		c.sent = math.MaxUint64 // so that an invalidation during the read is not overwritten below
+		c.stale = false
+	})
+	if followed == nil {
+		return nil
+	}
+
+	frame, err := read(ctx, feed, func(r desk.Reader) (serverFrame, error) { return feed.chatFrame(r, chat, after) })
 	if err != nil {
 		return feed.closeUnreadableChat(ctx, chat, err)
 	}
-
 	frame.Head.Commands = feed.client.board.commands(ctx, feed.client.actor(), chat)
-	feed.auditRead(ctx, chat)
+	if n := len(frame.Lines); n > 0 {
+		after = frame.Lines[n-1].N
+	}
+
+	feed.mu.Lock()
+	followed.sent = min(followed.sent, after)
+	followed.writable = frame.Head.Writable
+	followed.needsAudit = frame.Head.foreign
+	feed.mu.Unlock()
+
+	if frame.Type == "chat" {
+		feed.auditRead(ctx, chat)
+	}
 	return feed.client.conn.Write(ctx, frame)
+}
+
+// chatFrame reads a chat's state, and its messages with numbers greater than after. If they do not
+// continue what the page has, they replace it.
+func (feed *eventFeed) chatFrame(r desk.Reader, chat, after uint64) (frame serverFrame, err error) {
+	frame = serverFrame{Type: "head", Chat: chat}
+	frame.Head, err = readChat(r, chat, feed.client.who, feed.client.board.Now())
+	if err != nil || (after > 0 && after >= frame.Head.Lines) {
+		return frame, err
+	}
+
+	frame.Type = "chat"
+	frame.Seq = r.Cursor().Seq
+	frame.Reset = after == 0 || frame.Head.Lines-after > maxMessages
+	frame.Lines, err = feed.client.board.readMessages(r, chat, after, maxMessages, feed.client.who.Account)
+	return frame, err
 }
 
 // closeUnreadableChat closes a chat after a failed read. It sends a "gone" frame if the chat is
@@ -81,21 +128,8 @@ func (feed *eventFeed) closeUnreadableChat(ctx context.Context, chat uint64, err
 	return feed.client.conn.Write(ctx, serverFrame{
 		Type: "gone",
 		Chat: chat,
-		Text: wording.RefusalSentence(&desk.Error{Code: desk.NotFound}),
+		Text: "This chat is not available to you. It may have been passed on or deleted.",
 	})
-}
-
-// sendWithheld resends an open chat once staff of a partner library claim it. Its messages were
-// withheld from them while it was ringing.
-func (feed *eventFeed) sendWithheld(ctx context.Context, e desk.Event) error {
-	if e.Kind != desk.ChatClaimed || e.Staff != feed.client.who.Account || !feed.follows(e.Chat) {
-		return nil
-	}
-	partner, err := get(ctx, feed, func(r desk.Reader) bool { return r.IsPartner(e.Department) })
-	if err != nil || !partner {
-		return err
-	}
-	return feed.openChat(ctx, e.Chat, 0)
 }
 
 // auditRead writes an audit entry in the background if the open chat belongs to a colleague.
@@ -108,7 +142,7 @@ func (feed *eventFeed) auditRead(ctx context.Context, chat uint64) {
 	})
 }
 
-// subscribe marks a chat as open and forwards its patron's typing until closeChat.
+// subscribe marks a chat as open, and forwards its changes and its patron's typing until closeChat.
 func (feed *eventFeed) subscribe(ctx context.Context, chat uint64) bool {
 	feed.mu.Lock()
 	defer feed.mu.Unlock()
@@ -124,6 +158,7 @@ func (feed *eventFeed) subscribe(ctx context.Context, chat uint64) bool {
 	hidden, stopHidden := feed.client.board.deps.Hints.PublishTabHidden(chat)
 	open, cancel := context.WithCancel(ctx)
 	feed.open[chat] = &followedChat{stop: cancel}
+	context.AfterFunc(open, feed.client.board.overview.tracker.chats.watch(chat, feed))
 	feed.wg.Go(func() {
 		defer stop()
 		defer stopHidden()
@@ -154,35 +189,6 @@ func (feed *eventFeed) closeChat(chat uint64) {
 		c.stop()
 		delete(feed.open, chat)
 	})
-}
-
-// readChatState reads a chat's state and updates the flags of its followedChat.
-func (feed *eventFeed) readChatState(r desk.Reader, chat uint64) (*chatState, error) {
-	h, err := readChat(r, chat, feed.client.who, feed.client.board.Now())
-	if err != nil {
-		return nil, err
-	}
-
-	feed.ifOpen(chat, func(c *followedChat) {
-		c.writable = h.Writable
-		c.needsAudit = h.foreign
-	})
-	return h, nil
-}
-
-// sendChat sends the state of an open chat.
-func (feed *eventFeed) sendChat(ctx context.Context, chat uint64) error {
-	if !feed.follows(chat) {
-		return nil
-	}
-
-	h, err := read(ctx, feed, func(r desk.Reader) (*chatState, error) { return feed.readChatState(r, chat) })
-	if err != nil {
-		return feed.closeUnreadableChat(ctx, chat, err)
-	}
-
-	h.Commands = feed.client.board.commands(ctx, feed.client.actor(), chat)
-	return feed.client.conn.Write(ctx, serverFrame{Type: "head", Chat: chat, Head: h})
 }
 
 // forwardStaffTyping sends the user's typing state to the patron, if the user may write in the

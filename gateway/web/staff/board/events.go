@@ -47,6 +47,8 @@ type eventFeed struct {
 	bellWanted atomic.Bool   // the page has asked for the bell
 	subscribed chan struct{} // closed once subscribed; later reads miss no event
 
+	sendingChat sync.Mutex // held from reading a chat or message until it is written, so that a page gets no older state
+
 	mu         sync.Mutex
 	events     []desk.Event
 	lostEvents bool // the queue overflowed, or the event stream had a gap
@@ -58,8 +60,7 @@ type eventFeed struct {
 
 	// Only run uses the following fields.
 	dirty      bool
-	bellStale  bool // an event may have outdated something in the bell
-	dirtyChats map[uint64]bool
+	bellStale  bool            // an event may have outdated something in the bell
 	sentAt     time.Time       // when the board was last sent
 	board      *board          // last board sent; nil before the first
 	boardSeq   uint64          // seq of the last event before board was read
@@ -85,7 +86,6 @@ func newEventFeed(c *client) *eventFeed {
 		open:       map[uint64]*followedChat{},
 		shownSeqs:  map[uint64]uint64{},
 		readSeqs:   map[uint64]uint64{},
-		dirtyChats: map[uint64]bool{},
 		askedAbout: map[uint64]bool{},
 		ringing:    map[uint64]bool{},
 
@@ -263,7 +263,7 @@ func (feed *eventFeed) stream(ctx context.Context) {
 			feed.meExpires = 0
 		}
 
-		if feed.dirty || len(feed.dirtyChats) > 0 {
+		if feed.dirty || len(feed.staleChats()) > 0 {
 			wait := time.Until(feed.sentAt.Add(feed.client.board.deps.RefreshEvery))
 			if wait <= 0 {
 				if feed.refresh(ctx) != nil {

@@ -20,9 +20,20 @@ func (feed *eventFeed) invalidateSelf() {
 func (feed *eventFeed) invalidateOpenChats() {
 	feed.mu.Lock()
 	defer feed.mu.Unlock()
-	for chat := range feed.open {
-		feed.dirtyChats[chat] = true
+	for _, c := range feed.open {
+		c.stale = true
 	}
+}
+
+func (feed *eventFeed) staleChats() (chats []uint64) {
+	feed.mu.Lock()
+	defer feed.mu.Unlock()
+	for chat, c := range feed.open {
+		if c.stale {
+			chats = append(chats, chat)
+		}
+	}
+	return chats
 }
 
 // refresh sends the board, and the state of open chats that have changed.
@@ -34,8 +45,7 @@ func (feed *eventFeed) refresh(ctx context.Context) error {
 	}
 
 	feed.sentAt = time.Now()
-	for chat := range feed.dirtyChats {
-		delete(feed.dirtyChats, chat)
+	for _, chat := range feed.staleChats() {
 		if err := feed.sendChat(ctx, chat); err != nil {
 			return err
 		}

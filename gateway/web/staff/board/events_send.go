@@ -4,7 +4,6 @@ package board
 
 import (
 	"context"
-	"errors"
 	"slices"
 
 	"refdesk/cluster/desk"
@@ -19,10 +18,8 @@ func (feed *eventFeed) handle(ctx context.Context, e desk.Event, replayed bool) 
 	if feed.changesSelf(&e) {
 		feed.meExpires = 0
 	}
-	if e.Chat != 0 && feed.follows(e.Chat) {
-		feed.dirtyChats[e.Chat] = true
-	}
 	if feed.inAudience(e) {
+		feed.invalidateChat(&e)
 		feed.client.session.recordSent(e)
 	}
 	if feed.failedTransfers[e.Chat] && e.Kind != desk.ChatMessageSeen {
@@ -53,7 +50,7 @@ func (feed *eventFeed) handle(ctx context.Context, e desk.Event, replayed bool) 
 		return feed.sendRing(ctx, e, replayed)
 	case desk.ChatClaimed, desk.ChatMissed, desk.ChatClosed:
 		feed.bellStale = feed.bellStale || feed.askedAbout[e.Chat]
-		if err := errors.Join(feed.sendAnswered(ctx, e, replayed), feed.sendWithheld(ctx, e)); err != nil {
+		if err := feed.sendAnswered(ctx, e, replayed); err != nil {
 			return err
 		}
 	case desk.UrgencyChanged:
@@ -140,11 +137,22 @@ func (feed *eventFeed) inAudience(e desk.Event) bool {
 	return slices.Contains(e.Audience.Staff, feed.client.who.Account)
 }
 
-// sendChatMessage sends a new or redacted message if the user participates in the chat or has it open.
+// sendChatMessage sends a new or redacted message if the user participates in the chat. Other readers
+// get it from sendChat.
 func (feed *eventFeed) sendChatMessage(ctx context.Context, e desk.Event) error {
-	if !feed.inAudience(e) && !feed.follows(e.Chat) {
+	if !feed.inAudience(e) {
 		return nil
 	}
+
+	feed.sendingChat.Lock()
+	defer feed.sendingChat.Unlock()
+
+	// Advance first, so that an invalidation during the read is not overwritten.
+	feed.ifOpen(e.Chat, func(c *followedChat) {
+		if c.sent+1 == e.MessageNumber {
+			c.sent++
+		}
+	})
 
 	x, err := read(ctx, feed, func(r desk.Reader) (chatMessage, error) {
 		m, err := r.ChatMessage(e.Chat, e.MessageNumber)
@@ -161,7 +169,6 @@ func (feed *eventFeed) sendChatMessage(ctx context.Context, e desk.Event) error 
 		feed.setPatronTyping(e.Chat, false)
 	}
 
-	feed.auditRead(ctx, e.Chat)
 	return feed.client.conn.Write(ctx, serverFrame{Type: "line", Seq: e.Seq, Chat: e.Chat, Line: &x})
 }
 

@@ -82,7 +82,7 @@ func (c *client) handleCloseChat(_ context.Context, f clientFrame) error {
 }
 
 func (c *client) handleOpenChat(ctx context.Context, f clientFrame) error {
-	return c.feed.openChat(ctx, f.Chat, f.After)
+	return c.feed.openChat(ctx, f.Chat)
 }
 
 // handleShow sets the user's availability.

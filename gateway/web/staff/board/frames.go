@@ -19,7 +19,7 @@ type clientFrame struct {
 	Recall  []uint64            `json:"recall"`  // hello: seqs of the notifications in the tab's bell that do not wait
 	Rows    int64               `json:"rows"`    // hello, older: read rows of each kind that the bell should list
 	Epoch   uint64              `json:"epoch"`   // hello
-	After   uint64              `json:"after"`   // hello: last seq received; open: last message number received
+	After   uint64              `json:"after"`   // hello: last seq received
 	Show    string              `json:"show"`    // online, away or off; in hello, the page's last known value
 	Chat    uint64              `json:"chat"`    // 0 if not specific to a chat
 	To      string              `json:"to"`      // tell, mark: a colleague's account
@@ -38,7 +38,7 @@ type serverFrame struct {
 	ID         string        `json:"id,omitempty"`
 	Epoch      uint64        `json:"epoch,omitempty"`
 	Seq        uint64        `json:"seq,omitempty"`
-	Reset      bool          `json:"reset,omitempty"` // ready: the page must discard its cached chats
+	Reset      bool          `json:"reset,omitempty"` // ready: the page must discard its cached chats; chat: Lines replace its messages
 	Show       string        `json:"show,omitempty"`
 	Board      *board        `json:"board,omitempty"`
 	Changes    *boardChanges `json:"changes,omitempty"`

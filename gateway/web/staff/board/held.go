@@ -49,7 +49,7 @@ func (feed *eventFeed) sendHeld(ctx context.Context) error {
 	}
 
 	for _, before := range feed.held {
-		feed.dirtyChats[before.Chat] = true
+		feed.ifOpen(before.Chat, func(c *followedChat) { c.stale = true })
 	}
 	feed.held = frame.Held
 	feed.heldStale = false

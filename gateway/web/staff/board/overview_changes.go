@@ -31,6 +31,7 @@ type changeTracker struct {
 	advanced   chan struct{} // closed at the next event; nil if there are no waiters
 	stale      staleSet
 
+	chats   chatChanges
 	tickets ticketChanges
 }
 
@@ -44,6 +45,7 @@ func (t *changeTracker) HandleEvents(events []desk.Event) {
 	defer t.mu.Unlock()
 	for i := range events {
 		t.markStale(&events[i])
+		t.chats.add(&events[i])
 		t.tickets.add(&events[i])
 	}
 	t.advance(events[len(events)-1].Seq)

@@ -64,6 +64,7 @@ func TestBoardSamples(t *testing.T) {
 		Claimed: 1, Waits: 1, Promised: 1, Idle: true, Ended: 1, Gone: true, Left: "Mia has left the chat.", MailAt: 1, Received: 1, Shown: 1, OfferTo: "Ben", Ticket: 57, TeamTicket: 57, Pending: true, NotKept: "The patron asked not to keep this chat.", Profile: "/libraries/north/card", Urgent: "Ben called for help", Held: "!colse", Lines: 1, foreign: true, quietTicket: true,
 		TypedEmails: []string{"mia@uni.example"},
 		Zone:        "Europe/Dublin",
+		ReadsOnly:   true,
 		Earlier:     []earlierHeld{{N: 1, Text: "!clsoe"}},
 		Commands:    []command{{"close", "Close chat"}},
 	}
@@ -86,7 +87,7 @@ func TestBoardSamples(t *testing.T) {
 		{Type: "show", Show: "away"},
 		{Type: "board", Board: b},
 		{Type: "changes", Changes: c},
-		{Type: "chat", Chat: 42, Seq: 7, Head: h, Lines: []chatMessage{l}},
+		{Type: "chat", Chat: 42, Seq: 7, Reset: true, Head: h, Lines: []chatMessage{l}},
 		{Type: "head", Chat: 42, Head: h},
 		{Type: "gone", Chat: 42, Text: "Not here."},
 		{Type: "line", Seq: 7, Chat: 42, Line: &l},

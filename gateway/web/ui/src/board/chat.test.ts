@@ -86,3 +86,15 @@ test("the result of a transfer goes when the offer ends", () => {
   chat.setHead(head);
   assert.deepEqual(told(chat), []);
 });
+
+test("a reset removes the lines that the server no longer sends, and keeps results in sight", () => {
+  const chat = new Chat(7);
+  chat.takeAll([{ n: 1 }, { n: 2 }, { n: 3 }], true);
+  chat.say("Tagged.");
+  assert.deepEqual(chat.takeAll([{ n: 3 }, { n: 600 }], false), [{ n: 600 }]);
+  assert.deepEqual(chat.takeAll([{ n: 600 }, { n: 601 }], true), [{ n: 601 }]);
+  assert.deepEqual(chat.lines, [{ n: 600 }, { n: 601 }]);
+
+  chat.takeAll([], true);
+  assert.equal(chat.told[0].after, 0);
+});

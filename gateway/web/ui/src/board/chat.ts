@@ -100,6 +100,16 @@ export class Chat {
     this.told = this.told.filter((t: Told): boolean => t.answer.command !== command);
   }
 
+  /** Adds or replaces lines, and returns the new ones. With reset, it removes all others. */
+  takeAll(lines: Line[], reset: boolean): Line[] {
+    const fresh: Line[] = lines.filter((l: Line): boolean => this.take(l));
+    if (reset) {
+      this.lines = [...lines];
+      for (const t of this.told) t.after = Math.min(t.after, this.last);
+    }
+    return fresh;
+  }
+
   /** Adds or replaces a line; true if it is new. */
   take(l: Line): boolean {
     if (l.mine && l.id) this.drafts = this.drafts.filter((d) => d.id !== l.id);

@@ -16,6 +16,7 @@ import { BoardConnection } from "./connection";
 import { Duty } from "./duty";
 import { redirectAccessKey, rememberExpanded, restoreAccessKey, startsExpanded } from "./expanded";
 import { focusDock, keepFocus, resumeTyping, waiting } from "./focus";
+import { Following } from "./following";
 import { fill, formHasText } from "./form";
 import { HeldWatch, reportNotSent, type SavedHeld } from "./heldwatch";
 import { isIncoming } from "./lines";
@@ -30,7 +31,7 @@ import { drawTurns } from "./turn";
 import { ticketText } from "./ticketform";
 import { isInNote, listUnsent, trackNotes, warnBeforeClosing } from "./unsent";
 import { unsentFiles } from "./uploads";
-import type { Answer, Board, Down, Line, NoticeFrame, Row, Show, Step, Values } from "./wire";
+import type { Answer, Board, Down, Head, Line, NoticeFrame, Row, Show, Step, Up, Values } from "./wire";
 import { Writers } from "./writers";
 import { $, isEscape, make, setText } from "../shared/dom";
 import { keepRinging } from "../shared/push";
@@ -74,6 +75,7 @@ export class Dock {
   private readonly newest = new Map<number, number>(); // seq of the last unread line, by chat
   private readonly chats = new Map<number, Chat>();
   private readonly link: BoardConnection;
+  private readonly following = new Following((f: Up): void => this.link.tell(f), (n: number): void => this.unfollowed(n));
   private readonly pane: Pane;
   readonly alerts: Alerts;
   readonly notices: Notices;
@@ -222,13 +224,12 @@ export class Dock {
 
   /** Follows a chat that starts collapsed, so that it still collects reminders, and its access key expands it. */
   private followCollapsed(n: number): void {
-    this.link.tell({ type: "open", chat: n, after: this.chat(n).last });
+    this.following.add(this.chat(n).number);
     redirectAccessKey(() => this.open(n, true));
   }
 
   /** Shows a chat in the pane. */
   private unfold(n: number): void {
-    const known = this.chats.has(n);
     const c = this.chat(n);
     restoreAccessKey();
     this.pane.show(c);
@@ -239,7 +240,8 @@ export class Dock {
     if (this.onBoard) this.gesture.enter();
     document.body.classList.toggle("beside", !this.onBoard);
     document.body.classList.toggle("twice", location.pathname === "/chats/" + n);
-    if (!known || !c.head) this.link.tell({ type: "open", chat: n, after: c.last });
+    this.unfollowHidden();
+    this.following.add(n);
     kept.write("chat", String(n));
     this.readOpenChat();
   }
@@ -346,10 +348,25 @@ export class Dock {
     if (this.onBoard) this.gesture.leave();
     kept.write("chat", "");
     this.mark();
+    this.unfollowHidden();
     this.shutOld();
     if (!asked) {
       if (within) $("dock").focus();
     } else this.page?.focus(n);
+  }
+
+  /** A chat that the user only reads is followed only while it is shown, since reading is audited. */
+  private unfollowHidden(): void {
+    for (const [n, c] of this.chats) if (n !== this.pane.number && c.head?.reads_only) this.following.remove(n);
+  }
+
+  /** Keeps an outdated chat from being shown. It is loaded again when it is opened. */
+  private unfollowed(n: number): void {
+    const c = this.chats.get(n);
+    if (!c) return;
+    c.head = null;
+    c.typing = false;
+    c.tabHidden = false;
   }
 
   /** Chats that are no longer on any list need not be followed. */
@@ -363,11 +380,9 @@ export class Dock {
 
     for (const [n, c] of this.chats) {
       if (n !== this.pane.number && this.board && !this.row(n)) {
-        this.link.tell({ type: "shut", chat: n });
+        this.following.remove(n);
         this.chats.delete(n);
-        const unsent = [c.texts.reply.trim(), c.ticketDraft].filter(Boolean).join(" · ");
-        if (unsent) reportNotSent(this.notices, n, unsent);
-        this.reportUnsavedNote(c);
+        this.reportUnsentTexts(c);
       }
     }
     this.heldTexts.review();
@@ -381,9 +396,14 @@ export class Dock {
     if (n === this.pane.number) this.pane.draw();
   }
 
-  private reportUnsavedNote(c: Chat | undefined): void {
-    const note: string = c?.texts.note.trim() ?? "";
-    if (c && note) this.notices.add(`Note not saved in chat ${c.number}: “${note}”`, { unsent: true });
+  /** Quotes what was typed in a chat that the page is about to forget. */
+  private reportUnsentTexts(c: Chat | undefined): void {
+    if (!c) return;
+
+    const unsent = [c.texts.reply.trim(), c.ticketDraft].filter(Boolean).join(" · ");
+    if (unsent) reportNotSent(this.notices, c.number, unsent);
+    const note: string = c.texts.note.trim();
+    if (note) this.notices.add(`Note not saved in chat ${c.number}: “${note}”`, { unsent: true });
   }
 
   private row(n: number): Row | undefined {
@@ -453,33 +473,20 @@ export class Dock {
         for (const c of this.chats.values()) {
           c.typing = false;
           c.tabHidden = false; // the server repeats it if it still applies
-          this.link.tell({ type: "open", chat: c.number, after: c.last });
         }
-        return;
+        return this.following.reconnected();
       case "show":
         return this.showing(this.link.show, false);
       case "board":
         return this.taken(f.board);
       case "chat":
-      case "head": {
-        const c = this.chat(f.chat);
-        const fresh = f.type === "chat" ? (f.lines ?? []).filter((l) => c.take(l)) : [];
-        // A chat that is merely restored after a page load stays silent.
-        if (c.head || f.chat === this.expected) this.announceUnanswered(f.chat, fresh);
-        const missed: Line[] = fresh.filter((l: Line): boolean => !!c.head && l.n > c.head.lines); // written while the page was disconnected
-        c.setHead(f.head);
-        if (f.chat === this.pane.number) {
-          this.pane.draw();
-          if (f.chat === this.expected && document.activeElement === $("pane-title")) this.pane.focus();
-          this.expected = 0;
-          this.readOpenChat();
-        }
-        for (const l of missed) this.alertIfUnseen(f.chat, l);
-        return;
-      }
+        return this.update(f.head, f.lines ?? [], f.reset ?? false);
+      case "head":
+        return this.update(f.head, [], false);
       case "gone":
+        this.following.remove(f.chat);
         this.pane.keep();
-        this.reportUnsavedNote(this.chats.get(f.chat));
+        this.reportUnsentTexts(this.chats.get(f.chat));
         this.chats.delete(f.chat);
         if (this.pane.number === f.chat) this.back(false);
         return this.notices.add(`${f.chat}: ${f.text}`, { routine: true });
@@ -527,6 +534,32 @@ export class Dock {
       case "error":
         this.notices.add(f.text);
     }
+  }
+
+  /** Takes a chat's state, and the lines that the page lacked. With reset, they are all of its lines. */
+  private update(head: Head, lines: Line[], reset: boolean): void {
+    const n: number = head.chat;
+    if (!this.following.receive(n)) return;
+
+    const c = this.chat(n);
+    const before: Head | null = c.head;
+    const fresh: Line[] = c.takeAll(lines, reset);
+    const written: Line[] = before ? fresh.filter((l: Line): boolean => l.n > before.lines) : [];
+    if (written.some((l: Line): boolean => l.from === "patron")) c.typing = false;
+
+    // A chat that is merely restored after a page load stays silent.
+    if (before && !reset) for (const l of fresh.filter((l: Line): boolean => !l.mine)) this.announceLine(n, l);
+    else if (before || n === this.expected) this.announceUnanswered(n, fresh);
+
+    c.setHead(head);
+    if (n === this.pane.number) {
+      this.pane.draw();
+      if (n === this.expected && document.activeElement === $("pane-title")) this.pane.focus();
+      this.expected = 0;
+      this.readOpenChat();
+    }
+    if (!head.reads_only) for (const l of written) this.alertIfUnseen(n, l);
+    this.unfollowHidden();
   }
 
   /** Records that a patron is typing or has switched to another tab, or no longer. */

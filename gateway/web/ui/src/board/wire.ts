@@ -120,6 +120,7 @@ export interface Head {
   owner: string;
   mine: boolean;
   writable: boolean;
+  reads_only?: boolean; // the user does not take part, so new messages do not alert them
   joined: string[];
   tags: string[];
   fields?: { label: string; value: string }[];
@@ -234,7 +235,7 @@ export type Up =
   | Wish
   | { type: "hello"; page: string; account: string; epoch: number; after: number; show: Show; holds: true; recall: number[]; rows: number; tickets?: number }
   | { type: "show"; show: Show }
-  | { type: "open"; chat: number; after: number }
+  | { type: "open"; chat: number }
   | { type: "shut"; chat: number }
   | { type: "form"; id: string; chat: number; command: string }
   | { type: "typing"; chat: number; on: boolean }
@@ -252,7 +253,7 @@ export type Down =
   | { type: "ready"; epoch: number; seq?: number; reset?: boolean; show: string }
   | { type: "show"; show: string }
   | { type: "board"; board: Board }
-  | { type: "chat"; chat: number; seq: number; head: Head; lines?: Line[] }
+  | { type: "chat"; chat: number; seq: number; head: Head; lines?: Line[]; reset?: boolean } // reset: the lines replace all earlier ones
   | { type: "head"; chat: number; head: Head }
   | { type: "gone"; chat: number; text: string }
   | { type: "withdrawn"; chat: number; text: string } // a transfer that was offered to the user
