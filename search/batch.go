@@ -259,7 +259,7 @@ func (b *batch) addChat(r desk.Reader, number uint64) error {
 
 	first := len(b.docs)
 	if chat.Comment != "" {
-		b.docs = append(b.docs, commentDoc(chat))
+		b.docs = append(b.docs, withAuthors(commentDoc(chat), messages))
 	} else if chat.Score != 0 {
 		b.deleted = append(b.deleted, commentID(number))
 	}
@@ -268,7 +268,7 @@ func (b *batch) addChat(r desk.Reader, number uint64) error {
 	whole.details = chatDetails(r, chat)
 	files := make([]string, len(messages))
 	redacted := anyRedacted(chat, messages) || slices.ContainsFunc(detailTexts(whole.details), desk.HasRedaction)
-	metadata := chatMetadata(chat)
+	metadata := withAuthors(chatMetadata(chat), messages)
 	for i, m := range messages {
 		d := messageDoc(metadata, m)
 		d.hint = whole.hint

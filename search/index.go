@@ -56,7 +56,7 @@ type generation struct {
 
 // formatVersion is the version of the document layout, and part of each generation's directory
 // name. An index with another version is rebuilt.
-const formatVersion = 10
+const formatVersion = 11
 
 // completeMarker marks a generation as complete.
 const completeMarker = "complete"

@@ -137,9 +137,10 @@ func (m *matches) keepKinds(kinds []Kind) {
 func (s *searcher) applyScope(m *matches) {
 	m.keepKinds(s.opts.Kinds)
 	if s.opts.Depts != nil && !m.set.IsEmpty() {
+		own := roaring.AndNot(m.docsWithValue("staff", s.opts.Staff), m.docsWithValue(formerKey, s.opts.Staff))
 		m.set.And(roaring.FastOr(
 			m.docsWithValue("dept", s.opts.Depts...),
-			m.docsWithValue("staff", s.opts.Staff),
+			own,
 			m.docsWithValue(partnerKey, s.opts.memberOf...),
 		))
 	}

@@ -91,6 +91,21 @@ func chatMetadata(chat *desk.Chat) Doc {
 	return d
 }
 
+// formerKey holds the accounts that are in a chat's Doc.Staff only because they wrote in it.
+const formerKey = "former"
+
+// withAuthors returns a chat's document with the staff who wrote its messages, so that the staff: filter
+// finds a chat that they have passed on or left.
+func withAuthors(d Doc, messages []*desk.ChatMessage) Doc {
+	for _, m := range messages {
+		if m.From == desk.FromStaff && !slices.Contains(d.Staff, m.By) {
+			d.Staff = append(d.Staff, m.By)
+			d.keys = append(d.keys, keyTerm(formerKey, m.By))
+		}
+	}
+	return d
+}
+
 // messageDoc returns the document of a message. It shares the slices of metadata, which is from
 // chatMetadata.
 func messageDoc(metadata Doc, m *desk.ChatMessage) Doc {
@@ -115,7 +130,7 @@ func messageDoc(metadata Doc, m *desk.ChatMessage) Doc {
 // chatDoc returns the document for a whole chat, which lets a query match words from different
 // messages. Its text is not stored, since the message documents have it.
 func chatDoc(chat *desk.Chat, messages []*desk.ChatMessage) Doc {
-	d := chatMetadata(chat)
+	d := withAuthors(chatMetadata(chat), messages)
 	d.ID = chatID(chat.Number)
 	d.Kind = Chat
 	d.Time = chat.Opened.Std()
