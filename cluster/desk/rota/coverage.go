@@ -30,7 +30,7 @@ func Coverage(rd desk.Reader, d desk.Department, first, last desk.Day, now desk.
 		if err != nil {
 			return nil, err
 		}
-		v.addCover(rd, onDuty(other), now)
+		v.addCover(rd, membersOnDuty(rd, id, other), now)
 	}
 
 	var allStaff []desk.Interval

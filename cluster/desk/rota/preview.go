@@ -57,7 +57,7 @@ func Preview(rd desk.Reader, d desk.Department, shifts []desk.Shift, now time.Ti
 		if err != nil {
 			return DutyPreview{}, err
 		}
-		v.addCover(rd, onDuty(other), desk.TimeOf(now))
+		v.addCover(rd, membersOnDuty(rd, id, other), desk.TimeOf(now))
 	}
 
 	out := DutyPreview{Now: v.describeNow(d, transition, desk.TimeOf(now)), Gaps: []string{}}
@@ -114,6 +114,25 @@ func onDuty(calendar *desk.Calendar) []desk.ShiftInterval {
 	out := make([]desk.ShiftInterval, len(calendar.Open))
 	for i, open := range calendar.Open {
 		out[i].Interval = open
+	}
+	return out
+}
+
+// membersOnDuty is like onDuty, but replaces each interval for all staff with one for each member of
+// the department who can take chats.
+func membersOnDuty(rd desk.Reader, department string, calendar *desk.Calendar) (out []desk.ShiftInterval) {
+	members := slices.DeleteFunc(rd.StaffList(), func(p *desk.Staff) bool {
+		return p.Disabled || p.Role < desk.RoleTrainee || !slices.Contains(p.Departments, department)
+	})
+
+	for _, shift := range onDuty(calendar) {
+		if shift.Staff != "" {
+			out = append(out, shift)
+			continue
+		}
+		for _, p := range members {
+			out = append(out, desk.ShiftInterval{Staff: p.Account, Interval: shift.Interval})
+		}
 	}
 	return out
 }

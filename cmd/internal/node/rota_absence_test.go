@@ -11,6 +11,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/node/adminapi"
 )
 
 func allDayShift(account string) desk.Shift {
@@ -49,6 +50,35 @@ func TestAbsentStaffAreNoCover(t *testing.T) {
 	assertWeek(2, 3) // Ben works on Tuesday
 	d.staffPage("/away?for=ana", url.Values{"back-now": {"1"}})
 	assertWeek(0, 0)
+}
+
+func TestAnsweringDepartmentCoversOnlyWithStaff(t *testing.T) {
+	testenv.SkipIfShort(t)
+	t.Parallel()
+	d := newAgingDesk(t)
+	d.setUpLibrary()
+	hours, _, err := rota.ParseHours("always")
+	d.must(err)
+	d.admin("department add", desk.Department{ID: "maps", Name: "Maps", Hours: hours})
+	d.saveForm("/departments/"+department, url.Values{"answered_by": {"maps"}})
+	d.setRota(desk.Shift{Staff: "ben", Days: 1 << time.Tuesday, Every: 1, To: 24 * 60})
+
+	week := d.now().Std().UTC().AddDate(0, 0, 14)
+	assertGaps := func(members string, want int) {
+		t.Helper()
+		page := d.staffPage("/rota/"+department+"?week="+week.Format(time.DateOnly), nil)
+		if got := strings.Count(page, " No cover</b>"); got != want {
+			t.Errorf("Maps has %s: got %d gaps, want %d", members, got, want)
+		}
+	}
+
+	assertGaps("no members", 6)
+	d.admin("staff add", adminapi.StaffArgs{Account: "vera", Role: "viewer", Departments: []string{"maps"}, NoDevice: true})
+	assertGaps("only a viewer", 6)
+	d.admin("staff add", adminapi.StaffArgs{Account: "cleo", Departments: []string{"maps"}, NoDevice: true})
+	assertGaps("an operator", 0)
+	d.staffPage("/away?for=cleo", url.Values{"date": {week.AddDate(0, 0, 14).Format(time.DateOnly)}})
+	assertGaps("an operator who is out of office", 6)
 }
 
 func TestFormerRotaMemberKeepsTicketsWhileReplying(t *testing.T) {
