@@ -57,7 +57,11 @@ func TestTicketPageStaysCurrentAfterAssignment(t *testing.T) {
 	t.Parallel()
 	d := newAgingDesk(t)
 	d.setUpLibrary()
-	opened := d.as("ana", &desk.OpenTicket{Department: department, Email: "mia@patron.test", Subject: "Maps", Text: "Any maps?"})
+	d.connect("ana")
+	patron := desk.PatronActor(strings.Repeat("a", 64))
+	chat := d.do(patron, &desk.OpenChat{ID: "q", Department: department, Question: "Any maps?"}).Chat
+	d.as("ana", &desk.ClaimChat{Chat: chat})
+	opened := d.as("ana", &desk.OpenTicket{Chat: chat, Email: "mia@patron.test"})
 	path := fmt.Sprint("/tickets/", opened.Ticket)
 
 	for _, assignee := range []string{"ben", "admin", "ana"} {
@@ -70,4 +74,12 @@ func TestTicketPageStaysCurrentAfterAssignment(t *testing.T) {
 		await("ticket")
 		d.assertShows(d.staffPage(path, nil), "Any maps?", note)
 	}
+
+	// The page also shows the chat, which goes on.
+	before := d.do(patron, &desk.PostChatMessage{Chat: chat, ID: "m2", Text: "Of Peru"})
+	await := d.openPage(map[string]any{"account": "admin", "tickets": before.Seq})
+	await("held")
+	d.do(patron, &desk.PostChatMessage{Chat: chat, ID: "m3", Text: "And of Chile"})
+	d.assertText(await("ticket"), fmt.Sprint(`"ticket":`, opened.Ticket))
+	d.assertShows(d.staffPage(path, nil), "And of Chile")
 }

@@ -54,7 +54,11 @@ func (c *ticketChanges) skipTo(seq uint64) {
 }
 
 func (c *ticketChanges) add(e *desk.Event) {
-	if e.Ticket == 0 || e.Kind == desk.DraftChanged || e.Kind == desk.TicketTypingChanged {
+	number := e.Ticket
+	if e.Kind == desk.ChatMessagePosted || e.Kind == desk.ChatMessageRedacted {
+		number = e.Chat // its ticket, if it has one, shows the transcript
+	}
+	if number == 0 || e.Kind == desk.DraftChanged || e.Kind == desk.TicketTypingChanged {
 		return
 	}
 
@@ -72,7 +76,7 @@ func (c *ticketChanges) add(e *desk.Event) {
 		case e.Kind == desk.TicketAssigned && e.Value != e.Department && slices.Contains(who.Departments, e.Value):
 			c.queue(feed, anyTicket) // it left their department, so they may be unable to read it
 		case !onlyRead || e.Staff == who.Account:
-			c.queue(feed, e.Ticket)
+			c.queue(feed, number)
 		}
 	}
 }
@@ -116,10 +120,14 @@ func (feed *eventFeed) sendTicketChanges(ctx context.Context) error {
 	return nil
 }
 
-// pagesShowing returns the readable tickets whose pages show a ticket, following merges and forwards.
+// pagesShowing returns the readable tickets whose pages show a ticket or chat, following merges and forwards.
 func pagesShowing(r desk.Reader, number uint64) []uint64 {
 	if number == anyTicket {
 		return []uint64{anyTicket}
+	}
+
+	if t, err := r.TicketOf(number); err == nil { // chats and tickets share one sequence of numbers
+		number = t.Number
 	}
 
 	t, err := r.Ticket(number)
