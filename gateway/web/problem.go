@@ -23,6 +23,7 @@ type Problem struct {
 	Title      string        `json:"title"`
 	Detail     string        `json:"detail,omitempty"`
 	Field      string        `json:"field,omitempty"`          // the invalid request field
+	FileName   string        `json:"file_name,omitempty"`      // the file of a question that was refused
 	Unknown    []string      `json:"unknown_fields,omitempty"` // unrecognised request fields; informational only
 	NextOpen   *time.Time    `json:"next_open,omitempty"`      // for department-closed: next opening time, if known
 	Form       string        `json:"form,omitempty"`           // path of a page where a question can be left instead

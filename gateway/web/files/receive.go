@@ -32,6 +32,7 @@ type Upload struct {
 	Name string // without characters that are unsafe in a name
 	Type string // detected from the content
 	Size uint64
+	Seen string // the part "seen" of a patron's upload, "" if there is none
 }
 
 // Command returns the command that sends the file in a chat.
@@ -58,8 +59,8 @@ func (u Upload) AttachmentCommand(session string) *desk.AddFile {
 	return &desk.AddFile{File: id, Hash: u.Hash, Name: u.Name, Type: u.Type, Size: u.Size}
 }
 
-// Receive reads a multipart body (RFC 7578) with a "file" part and an optional "id" part, in either
-// order. Other parts are ignored. Concurrent uploads are limited per key. Client errors are of type
+// Receive reads a multipart body (RFC 7578) with a "file" part and optional "id" and "seen" parts, in
+// any order. Other parts are ignored. Concurrent uploads are limited per key. Client errors are of type
 // *web.Problem.
 func (s *Service) Receive(r *http.Request, key string) (Upload, error) {
 	release, ok := s.uploads.Take(key)
@@ -90,20 +91,28 @@ func (s *Service) readParts(ctx context.Context, parts *Parts) (u Upload, err er
 
 		switch p.FormName() {
 		case "id":
-			id, err := io.ReadAll(io.LimitReader(p, maxID+1))
-			if err != nil {
-				return u, BodyProblem(err)
-			}
-			u.ID = string(id)
+			u.ID, err = readValue(p)
+		case "seen":
+			u.Seen, err = readValue(p)
 		case "file":
 			if u.Hash != "" {
 				return u, web.Invalid("file", "One file at a time.")
 			}
-			if err := parts.ReadFile(func() error { return s.storeFile(ctx, PartName(p), p, &u) }); err != nil {
-				return u, err
-			}
+			err = parts.ReadFile(func() error { return s.storeFile(ctx, PartName(p), p, &u) })
+		}
+		if err != nil {
+			return u, err
 		}
 	}
+}
+
+// readValue reads a short text part. It stops after one byte more than an ID can have.
+func readValue(part io.Reader) (string, error) {
+	value, err := io.ReadAll(io.LimitReader(part, maxID+1))
+	if err != nil {
+		return "", BodyProblem(err)
+	}
+	return string(value), nil
 }
 
 // Store is like Receive, for a file that does not come from a request.

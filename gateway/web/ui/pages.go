@@ -69,6 +69,8 @@ type ChatPage struct {
 	Titles     bool     // record the title of the referring page
 	Parameters []string // query parameters to keep in the referring page's URL
 	Mail       bool     // the desk can email a transcript
+	NotKept    bool     // the department keeps no transcripts
+	MaxFiles   int      // how many files a question can have
 	Inline     bool     // embedded in a page, not in the floating panel
 	FAQs       bool     // the department's patrons can read at least one FAQ
 	ButtonText string   // see desk.Widget.Text
@@ -95,10 +97,13 @@ type DepartmentLink struct {
 	TicketsOnly bool // it links to the form
 }
 
-// ScriptTexts returns the texts for the chat's script. It omits those of the privacy page, which are long.
+// ScriptTexts returns the texts for the chat's script. It omits those that only other pages have.
 func (p ChatPage) ScriptTexts() Texts {
 	texts := maps.Clone(p.T)
-	maps.DeleteFunc(texts, func(key, _ string) bool { return strings.HasPrefix(key, "kept.") })
+	maps.DeleteFunc(texts, func(key, _ string) bool {
+		group, _, _ := strings.Cut(key, ".")
+		return group == "kept" || group == "notice" || group == "advice" || group == "transcript"
+	})
 	return texts
 }
 
@@ -249,6 +254,7 @@ type FAQPage struct {
 	Dir       Direction
 	Updated   time.Time
 	Voted     string // "up", "down", "" = not yet
+	Uncounted bool   // the vote exceeded the network's limit
 	ID, Stamp string // hidden fields of the vote form
 	Keep      string // as in FAQsPage
 	Ask       string

@@ -156,8 +156,8 @@ func TestBrowserBackAppliesTimeLimits(t *testing.T) {
 		end        func(c publicComputer, n uint64)
 		kept, gone time.Duration
 	}{
-		{"ended by the patron", "/first", leave, 4 * time.Minute, 6 * time.Minute},
-		{"ended in the inline chat", "/inline", leave, 4 * time.Minute, 6 * time.Minute},
+		{"ended by the patron", "/first", leave, 0, 0},
+		{"ended in the inline chat", "/inline", leave, 0, 0},
 		{"closed", "/first", publicComputer.answerAndClose, 4 * time.Minute, 6 * time.Minute},
 		{"running", "/first", keepRunning, 14 * time.Minute, 16 * time.Minute},
 	} {
@@ -174,8 +174,10 @@ func TestBrowserBackAppliesTimeLimits(t *testing.T) {
 				c.goBack(tc.path)
 			}
 
-			returnAfter(tc.kept)
-			c.until(chatShown + ` && !$("#app").classList.contains("concealed")`)
+			if tc.kept > 0 {
+				returnAfter(tc.kept)
+				c.until(chatShown + ` && !$("#app").classList.contains("concealed")`)
+			}
 			returnAfter(tc.gone)
 			c.awaitForgotten()
 			c.assertNow(`$("#cleared").textContent !== ""`)

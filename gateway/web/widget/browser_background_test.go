@@ -20,9 +20,14 @@ func (c publicComputer) reply(chat uint64, text string) uint64 {
 // awaitEmailedAnswer advances the desk's clock until it wants to email an answer.
 func (c publicComputer) awaitEmailedAnswer() {
 	c.t.Helper()
-	testenv.Eventually(c.t, "the answer is emailed", func() bool {
-		c.site.advance(10 * time.Second)
-		wanted, _ := desk.Get(c.t.Context(), c.site.store, desk.NodeActor("test"), func(rd desk.Reader) []*desk.TicketEntry {
+	c.site.awaitEmailedAnswer()
+}
+
+func (h *testDesk) awaitEmailedAnswer() {
+	h.t.Helper()
+	testenv.Eventually(h.t, "the answer is emailed", func() bool {
+		h.advance(10 * time.Second)
+		wanted, _ := desk.Get(h.t.Context(), h.store, desk.NodeActor("test"), func(rd desk.Reader) []*desk.TicketEntry {
 			return rd.MailsToCompose(10)
 		})
 		return slices.ContainsFunc(wanted, func(e *desk.TicketEntry) bool { return e.Purpose == desk.MailAnswer })

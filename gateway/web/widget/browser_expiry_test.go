@@ -232,7 +232,7 @@ func TestBrowserUseKeepsEndedChat(t *testing.T) {
 	for i, use := range []func(){
 		func() { c.Accessible("warning"); c.Click("#expiry-keep") },
 		func() {
-			c.run(`$("#clear").focus()`)
+			c.run(`$("#copy").focus()`)
 			c.press(kb.Tab)
 			c.until(`d.activeElement === $("#expiry-keep")`)
 			c.press(kb.Enter)

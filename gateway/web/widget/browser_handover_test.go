@@ -26,6 +26,11 @@ type campus struct {
 
 func newCampus(t *testing.T) *campus {
 	t.Helper()
+	return newCampusWith(t, Limits{})
+}
+
+func newCampusWith(t *testing.T, limits Limits) *campus {
+	t.Helper()
 	c := &campus{}
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		node := c.urls[0]
@@ -41,7 +46,8 @@ func newCampus(t *testing.T) *campus {
 		}
 
 		_, _ = fmt.Fprintf(w, `<!doctype html><html lang="en"><meta name="viewport" content="width=device-width"><meta name="color-scheme" content="light dark"><title>Library</title><h1>Library</h1>
-			<script>window.came = location.href; addEventListener("message", (m) => { window[m.data.type] = m.data })</script>
+			<script>window.came = location.href; addEventListener("message", (m) => { window[m.data.type] = m.data });
+				addEventListener("pageshow", (e) => { window.restored = e.persisted })</script>
 			<a id="www" href="%s/">Home</a> <a id="vendor" href="%[2]s/">Search</a> <a id="record" href="%[2]s/?id=7#copies">Record</a> <a id="unlisted" href="%[3]s/">Elsewhere</a>
 			<form action="%[2]s/"><input name="q" value="maps" aria-label="Search"><button id="go">Go</button></form>
 			<script src="%[4]s/widget.js" data-department="%[5]s" async></script>`, c.www, c.vendor, c.unlisted, node, department)
@@ -50,7 +56,9 @@ func newCampus(t *testing.T) *campus {
 	t.Cleanup(server.Close)
 	at := func(host string) string { return strings.Replace(server.URL, "127.0.0.1", host+".localhost", 1) }
 	c.www, c.catalogue, c.vendor, c.unlisted = at("www.library"), at("catalogue.library"), at("search.vendor"), at("www.elsewhere")
-	c.testDesk = newTestDesk(t, options{nodes: 3, frame: func(cfg *web.Config) { cfg.Sites = []string{c.www, c.catalogue, c.vendor} }})
+	c.testDesk = newTestDesk(t, options{nodes: 3, limits: limits, keeper: &fakeMultiKeeper{}, frame: func(cfg *web.Config) {
+		cfg.Sites = []string{c.www, c.catalogue, c.vendor}
+	}})
 	return c
 }
 

@@ -42,7 +42,7 @@ func (b webKit) ReachableInFrame(state string) {
 
 // frameScripter evaluates expressions in the widget's frame on another site.
 type frameScripter struct {
-	browser layoutBrowser
+	browser embedBrowser
 	step    int
 }
 

@@ -205,7 +205,7 @@ func TestBrowserEndedChatShowsAnswerAndActions(t *testing.T) {
 	seq := reply("Sign in to your account and choose Renew all.")
 	h.until("seen", func(c *desk.Chat) bool { return c.Shown == seq }, n)
 	h.as("ana", &desk.CloseChat{Chat: n, Force: true, Tags: []string{"printing"}})
-	b.until(`!$("#rate").hidden && ` + inSight(".line.staff .text, #goodbye, #stars, #save, #mail, #print, #again, #clear, #compose-hint"))
+	b.until(`!$("#rate").hidden && ` + inSight(".line.staff .text, #goodbye, #stars, #copy, #again, #clear, #compose-hint"))
 }
 
 func TestBrowserMissedChatKnowsAddress(t *testing.T) {

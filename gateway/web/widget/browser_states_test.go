@@ -29,7 +29,7 @@ func (h *testDesk) show(account string, s desk.PresenceShow) {
 // walk leads a browser through every state of the demo page and the chat page and calls at in each.
 func walk(t *testing.T, b *browser, at func(state string)) {
 	t.Helper()
-	h := newTestDesk(t, options{demo: true})
+	h := newTestDesk(t, options{demo: true, keeper: &fakeMultiKeeper{}})
 	b.Do(chromedp.Navigate(h.urls[0] + "/"))
 	b.until(`button`)
 	at("demo")
@@ -87,6 +87,10 @@ func walkMail(h *testDesk, b chatDriver, at func(state string)) {
 	b.run(`$("#start").requestSubmit()`)
 	b.until(`!$("#start-error").hidden`)
 	at("closed-error")
+	b.attach("scan of the letter from the county record office, page 1.pdf", "%PDF-1.7", "notes.txt", "x")
+	b.until(`d.querySelectorAll("#attachments .help-file").length === 2`)
+	at("closed-files")
+	b.run(`d.querySelectorAll("#attachments button").forEach((remove) => remove.click())`)
 	b.run(`$("#question").value = "Can I read the newspapers at home?", $("#email").value = "noor.vandenberg-ashworth@students.willowmere.example", $("#field-0").value = "Law"`)
 	b.run(`$("#start").requestSubmit()`)
 	b.until(`!$("#asked").hidden && $("#start").hidden`)
@@ -259,6 +263,8 @@ func walkChat(h *testDesk, b chatDriver, at func(state string)) {
 	h.as("ana", &desk.CloseChat{Chat: n, Tags: []string{"printing"}})
 	b.until(`$("#app").dataset.phase === "closed"`)
 	at("over")
+	b.run(`$("#copy").click()`)
+	at("over-copies")
 	b.run(`$("#mail").click()`)
 	b.until(`d.activeElement === $("#letter-email")`)
 	b.run(`$("#letter-email").value = "nobody", $("#letter").requestSubmit()`)
@@ -291,12 +297,9 @@ func walkChat(h *testDesk, b chatDriver, at func(state string)) {
 	b.run(`$("#again").click()`)
 }
 
-// walkMissed ends a chat behind its page's back. That works only on the desk's own site: on another,
-// the widget forgets a chat that its patron has left elsewhere.
+// walkMissed goes through a chat that ends without an answer.
 func walkMissed(h *testDesk, b chatDriver, at func(state string)) {
 	b.ask("Is anybody there?")
-	// A patron who attached only afterwards would put the chat back in the queue.
-	h.until("attached", func(c *desk.Chat) bool { return len(c.Attached) == 1 }, h.lastChat(desk.Waiting))
 	h.missNewestChat()
 	b.until(`$("#app").dataset.phase === "missed"`)
 	at("missed")

@@ -47,10 +47,10 @@ func TestBrowserTabs(t *testing.T) {
 	}
 	one.until(`$("#text").value === "Thank you, I am"`)
 
-	// Ending it in one tab ends it in both, and so does going back to it.
+	// Only the tab that ends it keeps it, and going back to it resumes it in both.
 	one.run(`$("#end").click(), $("#end-yes").click()`)
-	two.until(`$("#app").dataset.phase === "left" && $("#back")`)
-	two.run(`$("#back").click()`)
+	two.until(`$("#app").dataset.phase === "pre" && !d.body.textContent.includes("second record")`)
+	one.run(`$("#back").click()`)
 	one.until(`$("#app").dataset.phase === "talking"`)
 	two.until(`$("#app").dataset.phase === "talking"`)
 

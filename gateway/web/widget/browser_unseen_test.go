@@ -33,9 +33,14 @@ func (c publicComputer) replyUnseen(n uint64, text string) {
 // assertEmailed waits for the chat's email, and checks its text and the status of its ticket.
 func (c publicComputer) assertEmailed(n uint64, text string, state desk.TicketState) {
 	c.t.Helper()
-	c.awaitEmailedAnswer()
+	c.site.assertEmailed(n, text, state)
+}
 
-	err := c.site.store.View(c.t.Context(), desk.NodeActor("test"), func(rd desk.Reader) error {
+func (h *testDesk) assertEmailed(n uint64, text string, state desk.TicketState) {
+	h.t.Helper()
+	h.awaitEmailedAnswer()
+
+	err := h.store.View(h.t.Context(), desk.NodeActor("test"), func(rd desk.Reader) error {
 		ticket, err := rd.TicketOf(n)
 		if err != nil {
 			return err
@@ -47,12 +52,12 @@ func (c publicComputer) assertEmailed(n uint64, text string, state desk.TicketSt
 			got = append(got, l.Message.Text)
 		}
 		if strings.Join(got, "\n") != text || ticket.State != state {
-			c.t.Errorf("got %q in a ticket that is %s, want %q and %s", got, ticket.State, text, state)
+			h.t.Errorf("got %q in a ticket that is %s, want %q and %s", got, ticket.State, text, state)
 		}
 		return err
 	})
 	if err != nil {
-		c.t.Fatal(err)
+		h.t.Fatal(err)
 	}
 }
 

@@ -76,7 +76,7 @@ func newWebsite(t *testing.T, apart bool) *website {
 
 	t.Cleanup(server.Close)
 	site.url = server.URL
-	site.testDesk = newTestDesk(t, options{titles: true, frame: func(c *web.Config) { c.Sites = []string{server.URL} }})
+	site.testDesk = newTestDesk(t, options{titles: true, keeper: &fakeMultiKeeper{}, frame: func(c *web.Config) { c.Sites = []string{server.URL} }})
 	return site
 }
 

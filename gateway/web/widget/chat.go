@@ -280,7 +280,9 @@ func readStatus(rd desk.Reader, number uint64, now time.Time) (chatStatus, error
 		if err != nil {
 			return v, err
 		}
-		v.NoRating = over && (chat.Unrated || v.Danger || chat.CloseReason == desk.EndedBanned || chat.CloseReason == desk.EndedSilent)
+
+		unsuitable := chat.Unrated || v.Danger || chat.CloseReason == desk.EndedBanned || chat.CloseReason == desk.EndedSilent
+		v.NoRating = over && (unsuitable || !chat.CanBeRated())
 	}
 
 	switch chat.State {

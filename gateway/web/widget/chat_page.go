@@ -75,6 +75,8 @@ func (s *Service) chatPage(w http.ResponseWriter, r *http.Request) error {
 		Inline:      r.URL.Query().Get("embed") == "inline",
 		ButtonText:  v.widget.Text,
 		Mail:        !s.cfg.Mailer.IsMailStalled() && !suspended && !v.noTranscripts,
+		NotKept:     v.noTranscripts,
+		MaxFiles:    s.maxAttachments(),
 		Titles:      s.titles.Load(),
 		Parameters:  parameters,
 		Lang:        frame.Locale,

@@ -217,7 +217,12 @@ func (s *Service) topicLinks(list []*desk.FAQ, topic string) (links []ui.FAQLink
 
 // summary returns the start of an answer as plain text.
 func (s *Service) summary(q *desk.FAQ) string {
-	return wording.TruncateAtWord(s.server.Pages().PlainText(desk.CutBytes(q.Answer, 2000)), maxSummary)
+	start := desk.CutBytes(q.Answer, 2000)
+	text := s.server.Pages().PlainText(start)
+	if len(start) < len(q.Answer) {
+		text += "…"
+	}
+	return wording.TruncateAtWord(text, maxSummary)
 }
 
 // sortByPopularity sorts FAQs by views. Those marked as another language than the reader's go last.

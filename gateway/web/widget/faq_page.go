@@ -4,6 +4,7 @@ package widget
 
 import (
 	"context"
+	"errors"
 	"net/http"
 	"net/url"
 	"strings"
@@ -13,6 +14,7 @@ import (
 	"refdesk/cluster/desk/locale"
 	"refdesk/cluster/desk/rota"
 	"refdesk/gateway/ops/faqops"
+	"refdesk/gateway/web"
 	"refdesk/gateway/web/ui"
 	"refdesk/gateway/wording"
 )
@@ -75,6 +77,7 @@ func (s *Service) faqPage(w http.ResponseWriter, r *http.Request) error {
 
 	if voted := query.Get("voted"); voted == "up" || voted == "down" {
 		p.Voted = voted
+		p.Uncounted = query.Has(uncountedParam)
 	}
 
 	// The page that follows a vote was counted when the voter opened it.
@@ -109,6 +112,9 @@ func (s *Service) faqPage(w http.ResponseWriter, r *http.Request) error {
 	return s.writePage(w, http.StatusOK, "answer", p)
 }
 
+// uncountedParam marks the page that follows a vote over the limit.
+const uncountedParam = "uncounted"
+
 // votePage handles POST /faq/{slug}, a vote by form, and redirects back to the page.
 func (s *Service) votePage(w http.ResponseWriter, r *http.Request) error {
 	q, err := s.publishedFAQ(r.Context(), r.PathValue("slug"))
@@ -126,16 +132,36 @@ func (s *Service) votePage(w http.ResponseWriter, r *http.Request) error {
 		voted = "down"
 	}
 
+	back := r.URL.Query()
+	back.Set("voted", voted)
+
 	// Silently drop a vote from an expired form; it isn't worth asking again. Fast submissions
 	// count, since readers may already know the page.
 	if ok, _ := s.forms.check("vote "+q.Slug, id, r.PostForm.Get("stamp")); ok {
-		if err := s.vote(r, q.Slug, id, up); err != nil {
-			return err
-		}
+		err = s.vote(r, q.Slug, id, up)
+	}
+	if errors.Is(err, &desk.Error{Code: desk.Conflict, Field: desk.FieldKey}) {
+		err = s.changeVote(r.Context(), q.Slug, id, up)
 	}
 
-	back := r.URL.Query()
-	back.Set("voted", voted)
+	if err != nil && web.AsProblem(err).Code != web.CodeThrottled {
+		return err
+	}
+	if err != nil {
+		back.Set(uncountedParam, "1")
+	}
 	http.Redirect(w, r, "/faq/"+url.PathEscape(q.Slug)+"?"+back.Encode(), http.StatusSeeOther)
 	return nil
+}
+
+// changeVote replaces the opposite vote that came from the same form. A form's vote can be changed once.
+func (s *Service) changeVote(ctx context.Context, slug, id string, up bool) error {
+	possible, err := desk.Get(ctx, s.store, desk.Actor{}, desk.Reader.CanChangeVotes)
+	if !possible {
+		return err
+	}
+
+	key := desk.IdempotencyKey{Kind: keyVote, Principal: slug, ID: id + " changed"}
+	_, err = s.commit(ctx, desk.Actor{}, key, &desk.VoteFAQ{Slug: slug, Up: up, Changed: true})
+	return err
 }

@@ -292,7 +292,7 @@ func TestFAQPages(t *testing.T) {
 
 	one := page("/faq/maps")
 	for _, want := range []string{
-		"<strong>three</strong>", "<ol>", `<a href="https://maps.example/" rel="noreferrer noopener" target="_blank">`, `action="/faq/maps#vote"`,
+		"<strong>three</strong>", "<ol>", `<a href="https://maps.example/" rel="noreferrer noopener" target="_blank">`, `action="/faq/maps?voted=now#vote"`,
 	} {
 		if !strings.Contains(one, want) {
 			t.Errorf("/faq/maps has no %s in %s", want, one)
@@ -394,5 +394,40 @@ func TestVoteWithoutScript(t *testing.T) {
 	elsewhere := func(r *http.Request) { r.Header.Set("Origin", "https://evil.example") }
 	if a := h.call("POST", "/faq/maps", "", form.Encode(), asForm, elsewhere); a.status != 403 {
 		t.Errorf("from elsewhere: %d", a.status)
+	}
+}
+
+func TestVoteFromTheSameFormCountsOnce(t *testing.T) {
+	for level, want := range map[uint64][2]uint64{desk.Floor: {1, 0}, desk.Level: {0, 1}} {
+		h := newTestDesk(t, options{level: level})
+		h.publish(sampleFAQs()...)
+		form := hiddenFields(t, h.call(get, "/faq/maps", "", nil).body)
+		for _, up := range []string{"1", "0", "0"} {
+			form.Set("up", up)
+			assertStatus(t, "vote", h.call(post, "/faq/maps", "", form.Encode(), asForm), http.StatusOK)
+		}
+
+		if q := h.faq("maps"); [2]uint64{q.Up, q.Down} != want {
+			t.Errorf("level %d: got %d up and %d down, want %v", level, q.Up, q.Down, want)
+		}
+	}
+}
+
+func TestVoteOverTheLimitReturnsToTheAnswer(t *testing.T) {
+	h := newTestDesk(t, options{})
+	h.publish(sampleFAQs()...)
+	for i := range 7 {
+		form := hiddenFields(t, h.call(get, "/faq/maps", "", nil).body)
+		form.Set("up", []string{"0", "1"}[i%2])
+		got := h.call(post, "/faq/maps", "", form.Encode(), asForm)
+
+		page := string(got.body)
+		if got.status != http.StatusOK || !strings.Contains(page, "help-prose") || strings.Contains(page, "yours wasn’t counted") != (i >= 5) {
+			t.Errorf("vote %d: got %d %s", i+1, got.status, page)
+		}
+	}
+
+	if q := h.faq("maps"); q.Up+q.Down != 5 {
+		t.Errorf("got %d votes, want 5", q.Up+q.Down)
 	}
 }

@@ -5,6 +5,7 @@ package widget
 import (
 	"context"
 	"net/http"
+	"strconv"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/web"
@@ -43,6 +44,14 @@ func (s *Service) postFile(w http.ResponseWriter, r *http.Request, p patron) err
 	}
 
 	command := up.Command(p.chat)
+	if up.Seen != "" {
+		seen, err := strconv.ParseUint(up.Seen, 10, 64)
+		if err != nil {
+			return web.Invalid("seen", "The value must be the seq of an event, or 0.")
+		}
+		command.Seen = seenSeq(&seen)
+	}
+
 	result, err := s.commit(r.Context(), p.actor(), key, command)
 	if err != nil {
 		return files.UploadProblem(err)

@@ -14,8 +14,18 @@ import (
 
 // messageRequest is a message as the client sends it, by POST or in a frame.
 type messageRequest struct {
-	ID   string `json:"id"`
-	Text string `json:"text"`
+	ID   string  `json:"id"`
+	Text string  `json:"text"`
+	Seen *uint64 `json:"seen"` // see seenSeq
+}
+
+// seenSeq converts the seq up to which a client had shown the chat when its patron acted. The domain takes 0
+// for a client that does not say, so "nothing" becomes 1, which precedes every message.
+func seenSeq(seen *uint64) uint64 {
+	if seen == nil {
+		return 0
+	}
+	return max(*seen, 1)
 }
 
 // post commits a message received over HTTP or WebSocket. duplicate is true for a retry of a
@@ -42,6 +52,7 @@ func (s *Service) post(ctx context.Context, p patron, m messageRequest) (seq uin
 		Kind:   desk.TextMessage,
 		Text:   text,
 		Danger: danger.InText(text),
+		Seen:   seenSeq(m.Seen),
 	})
 	if err != nil {
 		return 0, false, err
@@ -144,29 +155,6 @@ func (s *Service) markSeen(ctx context.Context, p patron, seen seenRequest) erro
 func (s *Service) postSeen(r *http.Request, p patron, body seenRequest) error {
 	s.presence.touch(p)
 	return s.markSeen(r.Context(), p, body)
-}
-
-// leave commits that the patron has left. It does so even if the client closes the connection meanwhile.
-func (s *Service) leave(ctx context.Context, p patron, helped bool) error {
-	if err := s.limitUpdate(p); err != nil {
-		return err
-	}
-
-	ctx = context.WithoutCancel(ctx)
-	return s.presence.leave(ctx, p, func() error {
-		_, err := s.commit(ctx, p.actor(), desk.IdempotencyKey{}, &desk.LeaveChat{Chat: p.chat, Helped: helped})
-		return err
-	})
-}
-
-// leaveRequest is the body of POST /chats/{chat}/leave.
-type leaveRequest struct {
-	Helped bool `json:"helped"`
-}
-
-// postLeave handles POST /chats/{chat}/leave.
-func (s *Service) postLeave(r *http.Request, p patron, body leaveRequest) error {
-	return s.leave(r.Context(), p, body.Helped)
 }
 
 // contactRequest is the body of POST /chats/{chat}/contact.

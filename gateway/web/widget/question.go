@@ -145,6 +145,10 @@ func (s *Service) postQuestion(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
+	return writeQuestionResponse(w, result)
+}
+
+func writeQuestionResponse(w http.ResponseWriter, result desk.Result) error {
 	return writeJSON(w, createdStatus(result.Replayed), questionResponse{Ticket: strconv.FormatUint(result.Ticket, 10)})
 }
 

@@ -13,8 +13,9 @@ import (
 
 // ratingRequest is the body of POST /chats/{chat}/rating.
 type ratingRequest struct {
-	Score   int    `json:"score"`
-	Comment string `json:"comment"`
+	Score       int    `json:"score"`
+	Comment     string `json:"comment"`
+	KeepComment bool   `json:"keep_comment"` // without a new comment, the earlier one stays
 }
 
 // postRating handles POST /chats/{chat}/rating. A later rating replaces an earlier one.
@@ -34,8 +35,12 @@ func (s *Service) postRating(r *http.Request, p patron, body ratingRequest) (err
 	if err := s.limitUpdate(p); err != nil {
 		return err
 	}
-	if _, err := s.unbannedChat(r.Context(), p); err != nil {
+	chat, err := s.unbannedChat(r.Context(), p)
+	if err != nil {
 		return err
+	}
+	if body.KeepComment && c.Comment == "" {
+		c.Comment = chat.Comment
 	}
 
 	_, err = s.commit(r.Context(), p.actor(), desk.IdempotencyKey{}, c)

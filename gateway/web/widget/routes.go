@@ -96,6 +96,7 @@ func (s *Service) apiRoutes() []route {
 			post: s.withChatAuth(jsonAction(s.mailTranscript)),
 		}},
 		{"/questions", web.SmallBody, web.PageRateLimit(), methods{post: s.postQuestion}},
+		{"/questions/with-files", files.Body, web.PageRateLimit(), methods{post: s.postQuestionWithFiles}},
 		{"/faq-entries", web.SmallBody, web.LowRateLimit(), methods{get: withGzip(s.listFAQEntries)}},
 		{"/faqs", web.SmallBody, web.PageRateLimit(), methods{get: withGzip(s.getFAQs), post: withGzip(s.postFAQs)}},
 		{"/faqs/{slug}/vote", web.SmallBody, web.LowRateLimit(), methods{post: s.postVote}},

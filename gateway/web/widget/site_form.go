@@ -122,7 +122,8 @@ func (s *Service) siteForm(w http.ResponseWriter, r *http.Request) error {
 // would lose a question that is sent back.
 func showsResponse(r *http.Request) bool { return r.Header.Get("Sec-Fetch-Dest") == "document" }
 
-// askWithFiles commits the question of a form, with its files.
+// askWithFiles commits the question of a form, with its files. A question without an ID gets one from
+// its content.
 func (s *Service) askWithFiles(r *http.Request, q *questionRequest, posted *postedForm) (desk.Result, error) {
 	if posted.fileErr != nil {
 		return desk.Result{}, posted.fileErr
@@ -141,7 +142,9 @@ func (s *Service) askWithFiles(r *http.Request, q *questionRequest, posted *post
 	if err != nil {
 		return desk.Result{}, err
 	}
-	q.ID = contentID(q, attached)
+	if q.ID == "" {
+		q.ID = contentID(q, attached)
+	}
 	return s.ask(r, q, attached)
 }
 

@@ -115,11 +115,12 @@ func (s *Service) readFormParts(r *http.Request, form *postedForm) error {
 // than fileField.
 func (s *Service) receiveFormFile(r *http.Request, form *postedForm, part *multipart.Part) error {
 	network := s.server.NetworkOf(r)
+	name, content := openFilePart(part, s.uploads.meter(part, network))
 	if ok, wait := s.fileRate.TakeShare(network.Key, network.Share); !ok {
+		form.fileName = name
 		return web.Throttled(wait, "Too many files at once. Please send the form again in a minute.")
 	}
 
-	name, content := openFilePart(part, s.uploads.meter(part, network))
 	if part.FormName() != fileField && !isKeptFile(part) {
 		if _, err := io.Copy(io.Discard, content); err != nil {
 			form.fileName = name

@@ -28,6 +28,8 @@ type clientFrame struct {
 	On      bool   `json:"on"`
 	Seq     uint64 `json:"seq"`
 	Visible bool   `json:"visible"`
+
+	Seen *uint64 `json:"seen"`
 }
 
 // serverFrame is a frame to the client.
@@ -263,7 +265,7 @@ func (c *chatConn) sendPage(ctx context.Context, feed iter.Seq2[eventPage, error
 func (c *chatConn) handle(ctx context.Context, f clientFrame) error {
 	switch f.Type {
 	case "message":
-		seq, _, err := c.service.post(ctx, c.patron, messageRequest{ID: f.ID, Text: f.Text})
+		seq, _, err := c.service.post(ctx, c.patron, messageRequest{ID: f.ID, Text: f.Text, Seen: f.Seen})
 		if err != nil {
 			return err
 		}
@@ -275,7 +277,7 @@ func (c *chatConn) handle(ctx context.Context, f clientFrame) error {
 	case "seen":
 		return c.service.markSeen(ctx, c.patron, seenRequest{Seq: f.Seq, Visible: f.Visible})
 	case "leave":
-		return c.service.leave(ctx, c.patron, false)
+		return c.service.leave(ctx, c.patron, leaveRequest{Seen: f.Seen})
 	case "here":
 		return c.service.confirmPresent(ctx, c.patron)
 	case "ping":

@@ -30,6 +30,7 @@ const transcriptTTL = 7 * 24 * time.Hour
 // transcriptRequest is the body of POST /chats/{chat}/transcript.
 type transcriptRequest struct {
 	Email string `json:"email"`
+	ID    string `json:"id"` // optional; a new one sends another email to the same address
 }
 
 // mailTranscript handles POST /chats/{chat}/transcript and emails a link to the transcript.
@@ -37,6 +38,11 @@ func (s *Service) mailTranscript(r *http.Request, p patron, body transcriptReque
 	email := cleanLine(body.Email)
 	if email == "" || len(email) > 254 {
 		return web.Invalid("email", "An email address is required.")
+	}
+	if body.ID != "" {
+		if err := validateClientID(body.ID); err != nil {
+			return err
+		}
 	}
 
 	suspended, err := desk.Read(r.Context(), s.store, p.actor(), func(rd desk.Reader) (bool, error) {
@@ -53,7 +59,7 @@ func (s *Service) mailTranscript(r *http.Request, p patron, body transcriptReque
 		return err
 	}
 
-	l, err := s.transcriptMail(r.Context(), p.chat, email)
+	l, err := s.transcriptMail(r.Context(), p.chat, email, body.ID)
 	if err != nil {
 		return err
 	}
@@ -80,7 +86,7 @@ func (s *Service) mailTranscript(r *http.Request, p patron, body transcriptReque
 
 // transcriptMail composes the transcript email. It contains the chat number and a link, but no
 // messages.
-func (s *Service) transcriptMail(ctx context.Context, number uint64, email string) (desk.SystemMail, error) {
+func (s *Service) transcriptMail(ctx context.Context, number uint64, email, requestID string) (desk.SystemMail, error) {
 	chat, library, err := s.readChatAndLibrary(ctx, desk.NodeActor(s.cfg.Node), number)
 	if err != nil {
 		return desk.SystemMail{}, err
@@ -97,8 +103,13 @@ func (s *Service) transcriptMail(ctx context.Context, number uint64, email strin
 	link.id = desk.TranscriptLinkID(chat, email)
 	url := s.publicURL(transcriptPath + link.sign(s.cfg.Links))
 
+	identity := []string{id, chat.Token, strings.ToLower(email)}
+	if requestID != "" {
+		identity = append(identity, requestID)
+	}
+
 	return desk.SystemMail{
-		ID:      hex.EncodeToString(s.cfg.Links.MAC("letter", id, chat.Token, strings.ToLower(email))),
+		ID:      hex.EncodeToString(s.cfg.Links.MAC("letter", identity...)),
 		To:      email,
 		Chat:    number,
 		Subject: texts.Fill("letter.subject", "library", library),

@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"context"
 	"net/http"
+	"net/url"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/web"
@@ -52,10 +53,14 @@ func (s *Service) transcriptPage(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	page.Frame, err = s.frame(r.Context(), all.byID(department), link.locale, nil)
+
+	query := url.Values{"lang": {cmp.Or(r.URL.Query().Get("lang"), link.locale)}}
+	page.Frame, err = s.helpFrame(withQuery(r, query), all.byID(department))
 	if err != nil {
 		return err
 	}
+
+	page.Help.NoWidget = true // it would pass the link on to staff, as the page on which a chat began
 	if text == nil {
 		return s.writePage(w, http.StatusGone, "transcript", page)
 	}

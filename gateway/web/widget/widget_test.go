@@ -41,6 +41,7 @@ type testDesk struct {
 	hold     *atomic.Pointer[chan struct{}] // uploads wait until it is closed
 	held     *atomic.Int32                  // how many of them wait
 	post     *fakeMailer
+	outage   outage
 	services []*Service
 	urls     []string
 
@@ -145,7 +146,7 @@ func newTestDesk(t testing.TB, o options) *testDesk {
 		}, frame, store, h.hints)
 
 		h.services = append(h.services, d)
-		srv.Config.Handler = frame.Handler()
+		h.outage.wrap(srv.Config, frame.Handler())
 		srv.Start()
 		ctx, cancel := context.WithCancel(t.Context())
 		var run sync.WaitGroup
@@ -384,23 +385,21 @@ func (h *testDesk) kill(node int) {
 	h.services[node].server.Stop() // sockets are no longer the server's to close
 }
 
-// missNewestChat makes the newest waiting chat a missed one, as when its patron was silent for long.
+// missNewestChat makes the newest waiting chat a missed one, while its patron is still there.
 func (h *testDesk) missNewestChat() {
 	h.t.Helper()
 	n := h.lastChat(desk.Waiting)
-	var hash string
-	err := h.store.View(h.t.Context(), desk.NodeActor("test"), func(rd desk.Reader) error {
-		c, err := rd.Chat(n)
-		if err == nil {
-			hash = c.Token
-		}
-		return err
-	})
-	if err == nil {
-		_, err = h.store.Do(h.t.Context(), desk.Request{Actor: desk.PatronActor(hash), Command: &desk.LeaveChat{Chat: n}})
-	}
+	h.until("attached", func(c *desk.Chat) bool { return len(c.Attached) > 0 }, n) // later, that would requeue it
+	h.as("ana", &desk.ClaimChat{Chat: n})
+	h.as("ana", &desk.CloseChat{Chat: n, Tags: []string{"printing"}})
+}
 
+// chatRecord returns the record of a chat.
+func (h *testDesk) chatRecord(n uint64) *desk.Chat {
+	h.t.Helper()
+	chat, err := desk.Read(h.t.Context(), h.store, desk.NodeActor("test"), func(rd desk.Reader) (*desk.Chat, error) { return rd.Chat(n) })
 	if err != nil {
 		h.t.Fatal(err)
 	}
+	return chat
 }

@@ -86,7 +86,7 @@ func (f PatronFAQs) Answer(
 		hits = append(hits, widget.FAQHit{
 			Slug:      h.Slug,
 			Question:  h.Question.Text,
-			Snippet:   h.Answer.Text,
+			Snippet:   withEllipses(h.Answer),
 			Score:     h.Score,
 			Lang:      h.Language,
 			Weak:      !h.Likely,
@@ -95,4 +95,16 @@ func (f PatronFAQs) Answer(
 	}
 
 	return hits, answers.Good, nil
+}
+
+// withEllipses returns the text of an excerpt, with an ellipsis wherever it was cut.
+func withEllipses(e desk.Excerpt) string {
+	text := strings.TrimSpace(e.Text)
+	if e.Cut {
+		text = "…" + text
+	}
+	if e.More {
+		text += "…"
+	}
+	return text
 }

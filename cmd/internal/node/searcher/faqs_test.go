@@ -3,6 +3,7 @@
 package searcher
 
 import (
+	"strings"
 	"testing"
 
 	"refdesk/search"
@@ -36,6 +37,27 @@ func TestSearchListsThreeClosest(t *testing.T) {
 			if want := i > 0 || !good; h.Weak != want {
 				t.Errorf("%q: hit %d has Weak = %t, want %t", tc.text, i, h.Weak, want)
 			}
+		}
+	}
+}
+
+func TestPatronSnippetsShowWhereTheyWereCut(t *testing.T) {
+	filler := strings.Repeat("and so on ", 40)
+	for answer, want := range map[string][2]bool{
+		"Printing is free.":                   {false, false},
+		"Printing is free " + filler:          {false, true},
+		filler + "printing is free " + filler: {true, true},
+	} {
+		faqs := search.NewFAQs(nil)
+		faqs.Set([]faq.Entry{{ID: "print", Question: "Is printing free?", Answer: answer}})
+		hits, _, err := PatronFAQs{&Service{FAQs: faqs}}.Answer(t.Context(), "printing", "en", "", 1)
+		if err != nil || len(hits) != 1 {
+			t.Fatalf("got %v, %v, want one hit", hits, err)
+		}
+
+		snippet := hits[0].Snippet
+		if got := [2]bool{strings.HasPrefix(snippet, "…"), strings.HasSuffix(snippet, "…")}; got != want {
+			t.Errorf("ellipses before and after %q: got %v, want %v", snippet, got, want)
 		}
 	}
 }

@@ -14,6 +14,8 @@ export interface ActionHandlers {
   comeBack(): void;
   save(): void;
   mail(): void;
+  /** Scrolls to an element. */
+  reveal(element: HTMLElement): void;
 }
 
 export interface Offers {
@@ -29,6 +31,7 @@ export interface Offers {
 
 export class Actions {
   private readonly row = $("after-actions");
+  private unfolded: boolean = false;
 
   constructor(private readonly on: ActionHandlers) {}
 
@@ -44,16 +47,34 @@ export class Actions {
     } else if (want === "late") {
       this.row.replaceChildren(action("keep-waiting", t("late.keep"), false, on.keepWaiting));
     } else if (o.over) {
-      const copies = make("div", "row copies");
-      copies.append(action("save", t("save"), false, on.save));
-      if (o.mail) copies.append(action("mail", t("letter.ask"), false, on.mail));
-      copies.append(action("print", t("print"), false, () => print()));
-      this.row.replaceChildren(copies, action("again", t("again"), o.newChatFirst, on.newChat));
+      this.row.replaceChildren(action("again", t("again"), o.newChatFirst, on.newChat));
       if (o.back) this.row.append(action("back", t("back"), false, on.comeBack));
-      this.row.append(action("clear", t("clear"), false, on.newChat));
+      this.row.append(action("clear", t("clear"), false, on.newChat), ...this.copyMenu(o.mail));
     } else {
       this.row.replaceChildren();
     }
+  }
+
+  /** Returns the button that unfolds the ways to get a copy of the chat, and their row. They come last, so that nothing else moves. */
+  private copyMenu(mail: boolean): HTMLElement[] {
+    const copies = make("div", "row copies");
+    copies.id = "copies";
+    copies.append(action("save", t("save"), false, this.on.save));
+    if (mail) copies.append(action("mail", t("letter.ask"), false, this.on.mail));
+    copies.append(action("print", t("print"), false, () => print()));
+
+    const unfold = (on: boolean): void => {
+      this.unfolded = on;
+      copies.hidden = !on;
+      toggle.setAttribute("aria-expanded", String(on));
+    };
+    const toggle = action("copy", t("copy"), false, (): void => {
+      unfold(!this.unfolded);
+      if (this.unfolded) this.on.reveal(copies);
+    });
+    toggle.setAttribute("aria-controls", copies.id);
+    unfold(this.unfolded);
+    return [toggle, copies];
   }
 }
 

@@ -3,18 +3,19 @@
 // The chat page: starts a chat, or resumes the one of this tab or of another tab of the same site, or one that is handed
 // over from another site.
 
+import { newId } from "../shared/api";
 import { banMarks } from "./banmarks";
 import { type ChatPage, ChatView } from "./view";
-import { $, holdsFocus, isEscape } from "../shared/dom";
+import { $, holdsFocus, isEscape, setText } from "../shared/dom";
 import { Curtain } from "./curtain";
 import { ignoreLauncherDoubleClick } from "./doubleclick";
 import { Handover, type Offer } from "./handover";
 import { HostPage } from "./hostpage";
-import { ChatStorage, type SavedChat } from "./savedchat";
+import { ChatStorage, type SavedChat, type UnsentFile } from "./savedchat";
 import { carryForm, offerOwnLanguage, returnTo } from "./language";
 import { openChat, StartForm } from "./startform";
 import { OtherTabs, type TabMessage } from "./tabs";
-import { setup } from "./texts";
+import { setup, t } from "./texts";
 import type { OpenRequest } from "./wire";
 
 const askMs = 150; // for which the start form waits for the other tabs
@@ -38,9 +39,10 @@ function nodes(more: string[]): string[] {
   return ["", ...new Set(others)];
 }
 
-async function start(opening: OpenRequest): Promise<string> {
-  const saved: SavedChat = { opening, nodes: [], unsent: [] };
-  storage.save(saved);
+/** Starts a chat, and sends the files in it. lost names files that went with an earlier page. */
+async function start(opening: OpenRequest, files: File[], lost: UnsentFile[] = []): Promise<string> {
+  const saved: SavedChat = { opening, nodes: [], unsent: [], uploads: lost };
+  storage.save({ ...saved, uploads: [...lost, ...files.map((f: File): UnsentFile => ({ id: newId(), name: f.name }))] });
   starting = true;
   const got = await openChat(nodes([]), opening);
   starting = false;
@@ -48,15 +50,16 @@ async function start(opening: OpenRequest): Promise<string> {
     storage.clear();
     return got;
   }
-  goOn({ ...saved, chat: got.chat, epoch: got.epoch, nodes: got.nodes });
+  goOn({ ...saved, chat: got.chat, epoch: got.epoch, nodes: got.nodes }, files);
   return "";
 }
 
 /** Shows a chat that the patron has just started, or gone back to, here and in the other tabs. */
-function goOn(saved: SavedChat): void {
+function goOn(saved: SavedChat, files: File[] = []): void {
   resume(saved, true, true);
   tabs.share(saved);
-  reloadForNewNodes(saved, true);
+  if (files.length) view?.sendFiles(files); // a reload would lose them
+  else reloadForNewNodes(saved, true);
 }
 
 /**
@@ -71,9 +74,9 @@ function reloadForNewNodes(saved: SavedChat, refocus: boolean): void {
   location.reload();
 }
 
-/** Applies what the patron has done on other sites. In its own window, a chat that has only ended stays. */
+/** Applies what the patron has done on other sites. */
 function followOtherSites(offer: Offer): void {
-  if (offer.cleared || (offer.left && window.parent !== window)) forget();
+  if (offer.cleared || offer.left) forget();
   else view?.readElsewhere(offer.read);
 }
 
@@ -103,8 +106,10 @@ function resume(saved: SavedChat, focus: boolean, started = false): void {
 function adopt(saved: SavedChat): void {
   const focus = startForm.focused || holdsFocus($("talk"));
   const draft = (!saved.over && startForm.question) || (saved.draft ?? "");
+  const dropped = saved.over ? "" : startForm.fileNames;
   view?.close();
   resume({ ...saved, draft }, focus);
+  if (dropped) setText($("compose-error"), t("form.files.dropped", { name: dropped }));
   reloadForNewNodes(saved, focus);
 }
 
@@ -120,10 +125,17 @@ function expire(): void {
   forget();
 }
 
-/** Catches up with what the tab's other pages did while this one was in the back/forward cache. */
+/** Hides what restore will forget, so that Back does not show it even briefly. Doing more now would cost the page its place in the cache. */
+function suspend(): void {
+  setText($("asked-address"), "");
+  if (view?.left) $("talk").hidden = true;
+}
+
+/** Catches up with what the tab's other pages did while this one was in the back/forward cache, and forgets what a reload would. */
 function restore(): void {
+  startForm.dismissReceipt();
   if (storage.resume()) {
-    if (view && storage.awayTooLong) {
+    if (view && (view.left || storage.awayTooLong)) {
       startForm.empty();
       expire();
     }
@@ -177,8 +189,7 @@ function hear(message: TabMessage): void {
     return;
   }
   if (message.chat !== view?.chat) return;
-  if (message.type === "left") view.leftElsewhere();
-  else if (message.type === "read") view.readElsewhere(message.seq);
+  if (message.type === "read") view.readElsewhere(message.seq);
   else if (message.type === "silent") view.silencedElsewhere(message.on);
   else if (message.type === "forget") forget();
 }
@@ -206,8 +217,9 @@ document.addEventListener("keydown", (e) => {
 // Before a chat nothing is stored, a file can't be, and some browsers store nothing: the browser asks whether to leave.
 addEventListener("beforeunload", (e) => {
   if (storage.suspended) return;
-  if (startForm.question || view?.uploading || (!storage.works && storage.chat && !storage.chat.over)) e.preventDefault();
+  if (startForm.question || startForm.fileNames || view?.sending || (!storage.works && storage.chat && !storage.chat.over)) e.preventDefault();
 });
+addEventListener("pagehide", suspend);
 addEventListener("pageshow", (e) => {
   if (e.persisted) restore();
 });
@@ -227,7 +239,7 @@ if (previous?.chat && returnTo(startForm, previous.opening.locale)) {
 } else if (previous) {
   // The page was reloaded before the desk had answered. Repeating the same request finds the same chat.
   startForm.open();
-  void start(previous.opening).then((trouble) => trouble && startForm.showFailure(previous.opening.question, trouble));
+  void start(previous.opening, [], previous.uploads).then((trouble) => trouble && startForm.showFailure(previous.opening.question, trouble));
 } else {
   startForm.showCleared(storage.expired);
   tabs.tell({ type: "ask" });

@@ -10,7 +10,7 @@ import { LiveSocket } from "../shared/livesocket";
 import { Outbox } from "../shared/outbox";
 import { Pause } from "../shared/pause";
 import type { UnsentMessage } from "./savedchat";
-import type { ChatStatus, ClientFrame, Event, Events, SentFile, ServerFrame } from "./wire";
+import type { ChatStatus, ClientFrame, Event, Events, LeaveRequest, SentFile, ServerFrame } from "./wire";
 
 export interface Handlers {
   events(list: Event[], reset: boolean): void;
@@ -123,18 +123,30 @@ export class Connection {
     await this.post(type, body);
   }
 
-  /**
-   * Ends the connection, then tells the desk that the patron has left, and reports whether it knows. In this order, since a socket that
-   * opens later would bring the patron back.
-   */
-  async leave(helped = false): Promise<boolean> {
-    const bases = new Set([this.base, ...this.nodes]);
-    this.end();
-    for (const base of bases) {
-      const got = await call(base, "POST", `/chats/${this.chat}/leave`, { token: this.token, body: helped ? { helped } : {}, keepalive: true });
-      if (!retryable(got)) return true;
+  /** Whether messages wait to be confirmed. */
+  get sending(): boolean {
+    return this.outbox.items.length > 0;
+  }
+
+  /** Sends the waiting messages after the connection has ended, and reports whether none is left. */
+  async flush(): Promise<boolean> {
+    for (let m = this.outbox.items[0]; m; m = this.outbox.items[0]) {
+      if (!this.settlePost(m, await this.postAnywhere("messages", m))) {
+        this.hold(this.sending);
+        return false;
+      }
     }
-    return false;
+    return true;
+  }
+
+  /** Gives up the waiting messages. */
+  discard(): void {
+    for (const m of [...this.outbox.items]) this.settle(m.id, () => this.on.refused(m.id, "unreachable"));
+  }
+
+  /** Tells the desk that the patron has left. End the connection first, since a socket that opens later would bring them back. */
+  leave(body: LeaveRequest): Promise<Outcome<unknown>> {
+    return this.postAnywhere("leave", body, true);
   }
 
   /** Votes on an FAQ, at the first node that answers. */
@@ -149,11 +161,12 @@ export class Connection {
    * Posts to the first node that answers, also when the chat has ended and the page no longer looks for a node that works. Only for what
    * may be repeated.
    */
-  async postAnywhere(what: "rating" | "transcript", body: unknown): Promise<Outcome<unknown>> {
-    let got = await this.post(what, body);
+  async postAnywhere(what: "rating" | "transcript" | "messages" | "leave" | "here", body: unknown, keepalive = false): Promise<Outcome<{ seq?: number }>> {
+    const post = (base: string) => call<{ seq?: number }>(base, "POST", `/chats/${this.chat}/${what}`, { token: this.token, body, keepalive });
+    const first = this.base;
+    let got = await post(first);
     for (const base of this.nodes) {
-      if (!retryable(got)) break;
-      got = await call(base, "POST", `/chats/${this.chat}/${what}`, { token: this.token, body });
+      if (retryable(got) && base !== first) got = await post(base);
     }
     return got;
   }
@@ -165,9 +178,9 @@ export class Connection {
   }
 
   /** Uploads a file to the first node that accepts it. */
-  sendFile(file: File, id: string, progress: (part: number) => void, signal: AbortSignal): Promise<Outcome<SentFile>> {
+  sendFile(file: File, id: string, seen: number, progress: (part: number) => void, signal: AbortSignal): Promise<Outcome<SentFile>> {
     const urls = [...new Set([this.base, ...this.nodes])].map((base) => `${base}${apiPath}/chats/${this.chat}/files`);
-    return uploadFile<SentFile>(urls, file, id, { Authorization: "Bearer " + this.token }, progress, signal);
+    return uploadFile<SentFile>(urls, file, id, { Authorization: "Bearer " + this.token }, progress, signal, { seen: String(seen) });
   }
 
   /** The base URL of the current node, "" for the page's own. */
@@ -316,7 +329,7 @@ export class Connection {
   private deliverMessage(m: UnsentMessage): number | null {
     if (this.ended) return null;
     if (this.socket) {
-      this.socket.send({ type: "message", id: m.id, text: m.text });
+      this.socket.send({ type: "message", ...m });
       return ackMs;
     }
     if (this.polling === null) return null;
@@ -326,14 +339,18 @@ export class Connection {
 
   private async postMessage(m: UnsentMessage): Promise<void> {
     const got = await this.post("messages", m);
-    if (got.ok) {
-      this.settle(m.id, () => this.on.acked(m.id, got.body.seq ?? 0));
-    } else if (retryable(got) || got.status === 429) {
+    if (!this.settlePost(m, got) && !got.ok) {
       if (got.problem.code === "unavailable") this.hold(true);
       this.outbox.retry(m.id, got.retry * 1000);
-    } else {
-      this.settle(m.id, () => this.on.refused(m.id, got.problem.code));
     }
+  }
+
+  /** Takes a posted message out of the outbox, unless it has to be sent again, and reports whether it did. */
+  private settlePost(m: UnsentMessage, got: Outcome<{ seq?: number }>): boolean {
+    if (retryable(got) || got.status === 429) return false;
+
+    this.settle(m.id, () => (got.ok ? this.on.acked(m.id, got.body.seq ?? 0) : this.on.refused(m.id, got.problem.code)));
+    return true;
   }
 
   private hold(on: boolean): void {

@@ -61,6 +61,12 @@ export async function markCleared(chat: string, token: string): Promise<void> {
   }
 }
 
+/** Clears a chat that had ended before the desk learnt that its patron had left. Other sites would show it otherwise. */
+export async function clearIfOvertaken(chat: string, token: string): Promise<void> {
+  const offer = await post<Offer>("/" + chat, { site: location.origin }, offerMs, token);
+  if (offer?.over && !offer.left) await markCleared(chat, token);
+}
+
 async function post<T>(path: string, body: unknown, answerMs: number, token?: string): Promise<T | null> {
   const answer = await request(path, body, answerMs, token);
   return answer?.ok ? ((await answer.json().catch(() => null)) as T | null) : null;

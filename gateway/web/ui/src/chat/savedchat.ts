@@ -13,6 +13,7 @@ import type { OpenRequest } from "./wire";
 export interface UnsentMessage {
   id: string;
   text: string;
+  seen?: number; // seq of the last event that the page had when the patron sent it
 }
 
 export interface UnsentFile {
@@ -53,6 +54,7 @@ export interface SavedChat {
   wait?: Wait | undefined;
   usedAt?: number | undefined; // the last click, key or scroll in the chat, or the patron's return to an unread answer
   emailOutdated?: boolean | undefined; // the address in opening has been replaced
+  linkSent?: boolean; // a link to the transcript was emailed
   handedOver?: boolean; // it has just come from another site
   at?: number; // when a page last looked after it, in milliseconds since 1970
 }
@@ -96,7 +98,7 @@ export class ChatStorage {
     return !this.suspended;
   }
 
-  /** Reports whether the page was in the back/forward cache for too long to show its chat. One that the patron has ended is not saved. */
+  /** Reports whether the page was in the back/forward cache for too long to show its chat. One that the desk has lost is not saved. */
   get awayTooLong(): boolean {
     return abandoned(this.suspendedAt, !this.current || this.current.over === true);
   }

@@ -4,6 +4,7 @@
 // by mail.
 
 import { banMarks } from "./banmarks";
+import { AttachmentList } from "../form/attachmentlist";
 import { call, newId, newToken, retryable } from "../shared/api";
 import { $, codePoints, holdsFocus, looksLikeEmail, make, maxText, setText, showAddress } from "../shared/dom";
 import { whenIdle } from "../shared/idle";
@@ -14,10 +15,11 @@ import { FAQSuggestions } from "./faqsuggestions";
 import { helpline } from "./helpline";
 import type { HostPage } from "./hostpage";
 import { showNotices } from "./notices";
+import { heldMs, QuestionSender } from "./questionsender";
 import { keepTypingInView, revealInStartForm } from "./suggestionrow";
 import { day, setup, t } from "./texts";
 import { clearUndoHistory } from "./undohistory";
-import type { Department, Opened, OpenRequest, QuestionReceipt, QuestionRequest } from "./wire";
+import type { Department, Opened, OpenRequest } from "./wire";
 
 const refreshMs = 3000; // with the second for which a node keeps its answer, a change shows within five
 
@@ -35,8 +37,10 @@ export class StartForm {
   private latest: Availability = { state: setup.state, unattended: setup.unattended, next_open: setup.nextOpen, wait_seconds: setup.wait };
   private latestAt = Date.now();
   private prefersMail = false;
+  private begunByMail = false; // the patron began to fill in the form while chat was closed
   private short = ""; // the address of which it was asked whether it is complete
-  private pendingQuestion: QuestionRequest | null = null;
+  private readonly sender: QuestionSender;
+  private readonly attachments: AttachmentList;
   private receiptTimeout: AbortController | undefined;
   private readonly suggestions: FAQSuggestions;
 
@@ -44,8 +48,13 @@ export class StartForm {
     private readonly nodes: string[],
     private readonly host: HostPage,
     private readonly stores: boolean, // the browser allows storage
-    private readonly onStart: (opening: OpenRequest) => Promise<string>,
+    private readonly onStart: (opening: OpenRequest, files: File[]) => Promise<string>,
   ) {
+    this.sender = new QuestionSender(nodes);
+    this.attachments = new AttachmentList($("pre"), {
+      place: (row: HTMLElement): void => $("file-error").before(row),
+      changed: (): void => this.attachmentsChanged(),
+    });
     $("start").addEventListener("submit", (e) => {
       e.preventDefault();
       void this.submit();
@@ -67,6 +76,8 @@ export class StartForm {
     question.addEventListener("focus", (): void => void requestAnimationFrame(revealFocusedField));
     $("keep-not").addEventListener("change", (): void => this.render());
     $("other-way").addEventListener("click", () => {
+      if (this.bothWays) return void this.submit(false);
+
       this.prefersMail = !this.prefersMail;
       this.showError("");
       this.render();
@@ -129,12 +140,19 @@ export class StartForm {
     return this.active ? $<HTMLTextAreaElement>("question").value.trim() : "";
   }
 
+  /** The names of the attached files. */
+  get fileNames(): string {
+    return this.active && this.attachments.files.length ? this.attachments.names : "";
+  }
+
   /** Returns all that the patron has entered and chosen, and empties the form: nothing is lost, so the browser needn't ask whether to leave. */
   take(): URLSearchParams {
     const taken = new URLSearchParams();
     for (const [name, field] of textFields()) if (field.value) taken.set(name, field.value);
     if ($<HTMLInputElement>("keep-not").checked) taken.set("keep", "no");
     if (this.prefersMail) taken.set("way", "mail");
+    else if (this.bothWays) taken.set("way", "both");
+    if (this.attachments.names) taken.set("files", this.attachments.names);
 
     this.empty();
     this.shown();
@@ -146,6 +164,8 @@ export class StartForm {
     for (const [name, field] of textFields()) field.value = taken.get(name) || field.value;
     if (taken.get("keep") === "no") $<HTMLInputElement>("keep-not").checked = true;
     if (taken.get("way") === "mail") this.prefersMail = true;
+    this.begunByMail = taken.get("way") === "both";
+    this.attachments.askAgain(taken.get("files") ?? "");
   }
 
   /** Asks for the department's state every few seconds while the page is visible. */
@@ -184,31 +204,59 @@ export class StartForm {
     let state = d.unattended ? "closed" : d.state; // a chat would wait in vain
     if (state === "closed" || state === "tickets") refused = false;
     else if (refused) state = "closed";
+    if (this.rendered && this.chatClosed) this.begunByMail = this.filledIn;
     this.state = state;
     showAvailability(state, d);
     if (state === "online" || state === "away") this.host.send({ type: "open" });
     this.render();
   }
 
+  private get chatClosed(): boolean {
+    return this.state === "closed" || this.state === "tickets";
+  }
+
   /** Whether the question is to be answered by mail, not in a chat. */
   private get byMail(): boolean {
-    return this.state === "closed" || this.state === "tickets" || this.prefersMail;
+    return this.chatClosed || this.prefersMail;
+  }
+
+  /** Whether chat has opened while the patron was writing. Send question then stays where it was, and Start chat stands beside it. */
+  private get bothWays(): boolean {
+    return this.begunByMail && !this.byMail;
+  }
+
+  /** Whether the patron has had the form before them. */
+  private get rendered(): boolean {
+    return !$("start").hidden;
+  }
+
+  private get filledIn(): boolean {
+    return this.attachments.files.length > 0 || textFields().some(([, field]): boolean => field.value.trim() !== "");
+  }
+
+  private attachmentsChanged(): void {
+    $("attachments").hidden = !this.attachments.files.length && $("file-error").hidden;
+    if (!this.active || !this.rendered) return;
+
+    this.render();
+    if (!$("attachments").hidden) revealAboveButtons($("attachments"));
   }
 
   private render(): void {
     const mail = this.byMail;
+    const both = this.bothWays;
     const app = $("app");
     if (!$("asked").hidden) return;
     $("start").hidden = false;
     helpline.because("unanswered", mail);
     $("email-optional").hidden = mail;
     $<HTMLInputElement>("email").required = mail;
-    setText($("email-why"), t(mail ? "ask.why" : "email.why"));
     $("keep-box").hidden = mail;
     const optedOut: boolean = $<HTMLInputElement>("keep-not").checked;
-    showOptOutHint("email", optedOut && !mail);
+    setText($("email-why"), t(mail ? "ask.why" : optedOut || !setup.kept ? "email.why.not.kept" : "email.why"));
+    showOptOutHint("email", optedOut && !mail && !both);
     // The choice applies only to chats, so a question by email is kept for the full period.
-    setText($("mail-kept"), optedOut && mail ? ($("mail-kept").dataset["text"] ?? "") : "");
+    setText($("mail-kept"), optedOut && (mail || both) ? ($("mail-kept").dataset["text"] ?? "") : "");
     placeExtras(mail ? "mail" : "chat");
     $("privacy").hidden = mail || this.host.stored; // it says that nothing is stored
     $("no-address").hidden = this.state !== "closed";
@@ -222,19 +270,23 @@ export class StartForm {
     }
     const other = $("other-way");
     // Switching is offered only where it makes sense: a closed desk has no chats, and mail is second best while staff are there.
-    other.hidden = this.state === "closed" || this.state === "tickets" || (this.state === "online" && !mail);
-    other.textContent = t(mail ? "by.chat" : "by.mail");
-    if (!this.busy) $("start-button").textContent = t(mail ? "ask.send" : "start");
+    other.hidden = this.chatClosed || (this.state === "online" && !mail && !both);
+    other.className = both ? "main" : "quiet";
+    $("start-button").className = both ? "quiet" : "main";
+    $("choose").hidden = !mail && !both && $("attachments").hidden && !holdsFocus($("choose"));
+    if (!this.busy) {
+      other.textContent = t(both ? "start" : mail ? "by.chat" : "by.mail");
+      $("start-button").textContent = t(mail || both ? "ask.send" : "start");
+    }
     app.dataset["way"] = mail ? "mail" : "chat";
   }
 
-  private async submit(): Promise<void> {
+  private async submit(mail = this.byMail || this.bothWays): Promise<void> {
     const question = $<HTMLTextAreaElement>("question");
     const email = $<HTMLInputElement>("email");
-    const button = $<HTMLButtonElement>("start-button");
+    const button = $<HTMLButtonElement>(this.bothWays && !mail ? "other-way" : "start-button");
     const text = question.value.trim();
     const to = email.value.trim();
-    const mail = this.byMail;
     if (this.busy) return;
     if (!text) return this.showError(t("need.question"), question);
     if (codePoints(text) > maxText) return this.showError(t("too.long", { n: codePoints(text), max: maxText }), question);
@@ -251,7 +303,8 @@ export class StartForm {
     this.busy = true;
     button.setAttribute("aria-disabled", "true"); // with the property disabled it would lose the focus
     button.textContent = t(mail ? "ask.sending" : "starting");
-    const trouble = mail ? await this.sendQuestion(text, to, fields) : await this.startChat(text, to, fields);
+    const readable = !this.attachments.files.length || (await this.attachments.check());
+    const trouble = readable ? await (mail ? this.sendQuestion(text, to, fields) : this.startChat(text, to, fields)) : t("start.unsent");
     this.busy = false;
     button.removeAttribute("aria-disabled");
     this.render();
@@ -261,6 +314,8 @@ export class StartForm {
   /** Removes what the patron has entered, which the next person at this computer must not find. */
   empty(): void {
     $<HTMLFormElement>("start").reset();
+    this.begunByMail = false;
+    this.attachments.clear();
     this.showError("");
     this.suggestions.clear();
   }
@@ -309,33 +364,18 @@ export class StartForm {
     if (setup.titles && this.host.pageTitle) opening.page_title = this.host.pageTitle;
     const marks = banMarks();
     if (marks.length) opening.ban_marks = marks;
-    return this.onStart(opening);
+    return this.onStart(opening, this.attachments.files);
   }
 
-  /** Sends a question to be answered by mail. As long as nothing in it changes, another attempt has the same id. */
+  /** Sends a question to be answered by mail, and returns why that failed, or "". */
   private async sendQuestion(text: string, to: string, fields: Record<string, string>): Promise<string> {
     const name = $<HTMLInputElement>("name").value.trim();
-    const wanted: QuestionRequest = { id: "", department: setup.department, question: text, email: to, locale: setup.locale, fields, ...this.pageFields };
-    if (name) wanted.name = name;
-    const same = this.pendingQuestion && JSON.stringify({ ...this.pendingQuestion, id: "" }) === JSON.stringify(wanted);
-    if (!same) this.pendingQuestion = { ...wanted, id: newId() };
-    const begun = Date.now();
-    for (let round = 0; round < 3; round++) {
-      for (const base of this.nodes) {
-        const got = await call<QuestionReceipt>(base, "POST", "/questions", { body: this.pendingQuestion, ms: 10000 });
-        if (got.ok) {
-          this.pendingQuestion = null;
-          this.showReceipt(got.body.ticket, to);
-          return "";
-        }
-        if (got.problem.code === "unavailable" && Date.now() - begun > heldMs) return t("start.held");
-        if (retryable(got)) continue;
-        if (got.problem.code === "throttled") return t("ask.throttled");
-        return t(got.problem.field === "email" ? "need.address" : got.problem.field === "fields" ? "form.total" : got.problem.field?.startsWith("fields") ? "need.field" : "ask.failed");
-      }
-      await new Promise((resolve) => setTimeout(resolve, 500 * (round + 1)));
-    }
-    return t("ask.failed");
+    const question = { department: setup.department, question: text, email: to, locale: setup.locale, fields, ...this.pageFields, ...(name && { name }) };
+    const got = await this.sender.send(question, this.attachments.files);
+    if (typeof got === "string") return got;
+
+    this.showReceipt(got.ticket, to);
+    return "";
   }
 
   private showReceipt(number: string, email: string): void {
@@ -353,6 +393,11 @@ export class StartForm {
     placeExtras("receipt");
     this.empty();
     this.receiptTimeout = whenIdle((): void => this.askAgain(holdsFocus($("asked"))));
+  }
+
+  /** Shows the empty form if there is a receipt, which has the patron's address. */
+  dismissReceipt(): void {
+    if (!$("asked").hidden) this.askAgain(false);
   }
 
   private removeReceipt(): void {
@@ -444,14 +489,17 @@ export function showOptOutHint(field: "email" | "contact-email", optedOut: boole
  * scrollIntoView, which would also scroll the page that embeds the chat.
  */
 function revealFocusedField(): void {
+  const field = document.activeElement;
+  revealAboveButtons(field?.matches("#pre :is(input, textarea, select)") ? field : null);
+}
+
+function revealAboveButtons(field: Element | null): void {
   const margin = 4; // for the focus ring
   const panel = $("pre");
   const pinned = $("start-footer").offsetHeight ? $("start-footer") : $("start-actions");
   const covered = pinned.offsetHeight + margin;
   panel.style.scrollPaddingBlockEnd = `${covered}px`; // applies when the focus moves
-
-  const field = document.activeElement;
-  if (!field?.matches("#pre :is(input, textarea, select)") || pinned.contains(field)) return;
+  if (!field || pinned.contains(field)) return;
 
   const view = panel.getBoundingClientRect();
   const box = field.getBoundingClientRect();
@@ -460,9 +508,6 @@ function revealFocusedField(): void {
   const roomAbove = box.top - view.top - margin;
   panel.scrollTop += Math.min(hiddenBelow, roomAbove);
 }
-
-/** After this long the reader is told that the desk can't confirm anything: choosing another leader takes it two seconds. */
-const heldMs = 8000;
 
 /**
  * Opens the chat on the first node that answers, or returns a sentence that says why it failed. Repeats have the same id, so that

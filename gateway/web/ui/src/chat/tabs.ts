@@ -8,8 +8,7 @@ import type { SavedChat } from "./savedchat";
 export type TabMessage =
   | { type: "ask" } // a page without a chat asks for one
   | { type: "chat"; saved: SavedChat } // a chat that goes on
-  | { type: "left"; chat: string } // the patron has ended it
-  | { type: "forget"; chat: string } // the patron has gone on to a new one
+  | { type: "forget"; chat: string } // the patron has ended or cleared it
   | { type: "read"; chat: string; seq: number } // the patron has seen the answers up to this seq
   | { type: "silent"; chat: string; on: boolean }; // the patron has turned the sound off, or on
 

@@ -20,6 +20,7 @@ export interface Setup {
   titles: boolean; // the desk keeps the titles of the pages that patrons come from
   parameters: string[] | null; // that stay in the addresses of those pages
   files: boolean; // files can be sent
+  kept: boolean; // the department keeps transcripts
   mail: boolean; // the desk can send email
   inline: boolean; // the frame is part of a page, and cannot be minimised
   wait: number; // the longest that patrons wait, in seconds; 0 = not known

@@ -2,17 +2,20 @@
 
 // The form to have a link to the transcript mailed when the chat is over.
 
-import type { Outcome } from "../shared/api";
+import { newId, type Outcome } from "../shared/api";
 import { $, clearErrorOnInput, looksLikeEmail, setText, showAddress } from "../shared/dom";
 import { addressQuestion } from "./addressquestion";
 import { type Key, t } from "./texts";
 
 export class TranscriptForm {
   private short = ""; // the address of which it was asked whether it is complete
+  private id: string = ""; // of the request, until it has succeeded
 
+  /** @param sent says that a link was emailed before. */
   constructor(
     signal: AbortSignal,
-    private readonly submit: (email: string) => Promise<Outcome<unknown>>,
+    private sent: boolean,
+    private readonly submit: (email: string, id: string) => Promise<Outcome<unknown>>,
   ) {
     this.clear();
     this.field.value = "";
@@ -26,12 +29,14 @@ export class TranscriptForm {
     this.clear();
     this.field.value ||= email;
     $("letter").hidden = false;
+    $("letter-hint").hidden = !this.sent;
+    this.field.setAttribute("aria-describedby", this.sent ? "letter-note letter-hint" : "letter-note");
     this.field.focus();
   }
 
   /** Hides the form and what it said. */
   clear(): void {
-    $("letter").hidden = true;
+    $("letter").hidden = $("letter-hint").hidden = true;
     this.field.removeAttribute("aria-invalid");
     setText($("letter-note"), "");
     setText($("letter-done"), "");
@@ -51,7 +56,7 @@ export class TranscriptForm {
   /** Hides the form and moves the focus back to the button that opened it. */
   private close(): void {
     this.clear();
-    $("mail").focus();
+    $($("copies").hidden ? "copy" : "mail").focus();
   }
 
   private async send(): Promise<void> {
@@ -65,13 +70,19 @@ export class TranscriptForm {
       return this.showError(doubt);
     }
     button.setAttribute("aria-disabled", "true"); // with the property disabled it would lose the focus
-    const got = await this.submit(email);
+    this.id ||= newId();
+    const got = await this.submit(email, this.id);
+    if (got.ok) {
+      this.id = "";
+      this.sent = true;
+    }
     button.removeAttribute("aria-disabled");
     if ($("letter").hidden) return; // the chat was reopened meanwhile
     if (!got.ok) return this.showError(errorTexts[got.problem.code] ?? "contact.failed");
     this.close();
     setText($("letter-done"), t("letter.done"));
     showAddress($("letter-address"), email);
+    $("letter-hint").hidden = false;
   }
 
   private showError(why: Key): void {

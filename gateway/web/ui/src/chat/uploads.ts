@@ -12,10 +12,14 @@ import type { SentFile } from "./wire";
 export interface UploadHandlers {
   draft(id: string, file: File): void;
   progress(id: string, part: number): void;
-  send(file: File, id: string, progress: (part: number) => void, signal: AbortSignal): Promise<Outcome<SentFile>>;
+  /** Returns the seq up to which the patron has seen the chat. */
+  seen(): number;
+  send(file: File, id: string, seen: number, progress: (part: number) => void, signal: AbortSignal): Promise<Outcome<SentFile>>;
   sent(id: string, answer: SentFile): void;
   /** Removes the draft; false if the file has arrived all the same. */
   drop(id: string): boolean;
+  /** Files could not be sent, for these reasons. */
+  failed(reasons: string): void;
   /** The files that have not arrived yet have changed. */
   unsent(files: UnsentFile[]): void;
 }
@@ -24,6 +28,7 @@ const refusals: Partial<Record<string, Key>> = { "too-large": "form.files.large"
 
 export class Uploads {
   private queue: Promise<void> = Promise.resolve();
+  private errors: string[] = []; // since the patron last chose files
   private readonly running = new Map<string, { name: string; abort: AbortController }>();
 
   constructor(private readonly handlers: UploadHandlers, private readonly signal: AbortSignal) {
@@ -35,6 +40,11 @@ export class Uploads {
   /** Whether files are being sent, or wait for that. */
   get busy(): boolean {
     return this.running.size > 0;
+  }
+
+  /** Resolves when every file so far has been sent, or has failed. */
+  get settled(): Promise<void> {
+    return this.queue;
   }
 
   /** Cancels an upload, also one that has not started. */
@@ -52,8 +62,11 @@ export class Uploads {
     this.handlers.unsent([...this.running].map(([id, { name }]) => ({ id, name })));
   }
 
-  private async add(files: File[]): Promise<void> {
-    this.showError("");
+  /** Sends files, and names those that cannot be sent. */
+  async add(files: File[]): Promise<void> {
+    const seen = this.handlers.seen();
+    this.errors = [];
+    setText($("compose-error"), "");
     for (const file of files) {
       const wrong = await fileProblem(file);
       if (wrong) {
@@ -65,15 +78,15 @@ export class Uploads {
       const abort = new AbortController();
       this.note(id, { name: file.name, abort });
       this.handlers.draft(id, file);
-      this.queue = this.queue.then(() => this.send(id, file, abort.signal));
+      this.queue = this.queue.then(() => this.send(id, file, seen, abort.signal));
     }
     $("text").focus();
   }
 
-  private async send(id: string, file: File, signal: AbortSignal): Promise<void> {
+  private async send(id: string, file: File, seen: number, signal: AbortSignal): Promise<void> {
     if (signal.aborted) return;
     setText($("file-note"), t("file.begun", { name: file.name }));
-    const got = await this.handlers.send(file, id, (part) => this.handlers.progress(id, part), signal);
+    const got = await this.handlers.send(file, id, seen, (part) => this.handlers.progress(id, part), signal);
     if (!this.signal.aborted) this.note(id, null);
     if (signal.aborted) return setText($("file-note"), "");
     if (got.ok) this.handlers.sent(id, got.body);
@@ -86,6 +99,8 @@ export class Uploads {
   }
 
   private showError(text: string): void {
-    setText($("compose-error"), text);
+    if (!this.errors.includes(text)) this.errors.push(text);
+    setText($("compose-error"), this.errors.join(" "));
+    this.handlers.failed(this.errors.join(" "));
   }
 }

@@ -3,7 +3,7 @@
 // The chat itself: connects the messages, the field to write in, and what can be done when the chat is over.
 
 import { banMarks } from "./banmarks";
-import { newId } from "../shared/api";
+import { newId, retryable } from "../shared/api";
 import { $, holdsFocus, setText, showAddress } from "../shared/dom";
 import { scrolledUp, viewChanged } from "../shared/logend";
 import { focusInFrame } from "./framefocus";
@@ -13,10 +13,11 @@ import { Attention } from "./attention";
 import { Composer } from "./composer";
 import { Connection } from "./connection";
 import { ContactForm } from "./contactform";
+import { Departure } from "./departure";
 import { download } from "./download";
 import { Expiry } from "./expiry";
 import { FAQSuggestions } from "./faqsuggestions";
-import { markCleared, type Offer } from "./handover";
+import { clearIfOvertaken, markCleared, type Offer } from "./handover";
 import { showDepartment } from "./heading";
 import { helpline } from "./helpline";
 import type { HostPage } from "./hostpage";
@@ -92,7 +93,9 @@ export class ChatView {
   private question: Key | "" = ""; // the step that stays in sight, even if that skips unread answers
   private outcome: string = ""; // identifies what pointToOutcome last saw
   private contactIgnored: boolean = false; // the patron has written since staff last asked for an email address
-  private leaving: Promise<boolean> = Promise.resolve(true); // whether the desk knows that the patron has left
+  private departure: Departure | undefined; // once the patron has ended the chat
+  private loss: string = ""; // says what could not be sent after that
+  private returnFailed: boolean = false; // "Go back to this chat" did not reach the desk
 
   constructor(
     private readonly saved: SavedChat,
@@ -113,7 +116,7 @@ export class ChatView {
       typing: (on) => this.showTyping(on),
       lost: () => this.showLost(),
       held: (on) => this.hold(on),
-      unsent: (list) => page.storage.update({ unsent: list }),
+      unsent: (list) => void (this.course.left || page.storage.update({ unsent: list })), // the storage may hold the next chat
     });
     this.composer = new Composer(signal, {
       send: (text) => this.send(text),
@@ -144,22 +147,25 @@ export class ChatView {
     showOptOutHint("contact-email", saved.opening.keep_transcript === false);
     $("after-change").addEventListener("click", (): void => this.correctAddress(), { signal });
     this.ratingForm = new RatingForm(signal, async (score, comment) => {
-      if (!(await this.leaving)) await (this.leaving = this.connection.leave()); // the desk takes no rating of a chat that goes on
-      const got = await this.connection.postAnywhere("rating", comment ? { score, comment } : { score });
+      const got = await this.connection.postAnywhere("rating", { score, comment, keep_comment: true });
       if (got.ok) {
         this.model.rated = score;
         if (!comment) this.announcer.say(t("rate.comment")); // the field for it appears after the stars
       }
       return got.ok;
     });
-    this.transcriptForm = new TranscriptForm(signal, (email) => this.connection.postAnywhere("transcript", { email }));
+    this.transcriptForm = new TranscriptForm(signal, saved.linkSent === true, async (email, id) => {
+      const got = await this.connection.postAnywhere("transcript", { email, id });
+      if (got.ok && !signal.aborted) page.storage.update({ linkSent: true });
+      return got;
+    });
     this.suggestions = new FAQSuggestions($("meanwhile"), page.nodes, {
       title: t("find.wait"),
       helped: (hit, yes) => void this.faqHelped(hit, yes),
       reveal: (item: HTMLElement): void => this.list.end.show(item),
     });
     this.actions = new Actions({
-      end: () => this.leave(),
+      end: () => void this.endChat("again"),
       stay: () => this.choose({ confirmingEnd: false }),
       confirmPresence: () => void this.confirmPresence(),
       keepWaiting: () => this.choose({ keepsWaiting: true }),
@@ -167,6 +173,7 @@ export class ChatView {
       comeBack: () => void this.comeBack(),
       save: () => download(this.model.messages),
       mail: () => void this.offerTranscript(),
+      reveal: (item: HTMLElement): void => this.list.end.show(item),
     });
   }
 
@@ -221,7 +228,7 @@ export class ChatView {
     for (const form of $("talk").querySelectorAll("form")) form.reset();
     clearUndoHistory();
     for (const id of ["after-address", "contact-address"]) showAddress($(id), "");
-    for (const id of ["banner", "status", "after-text", "compose-hint", "typing", "file-note"]) setText($(id), "");
+    for (const id of ["banner", "status", "after-text", "compose-hint", "compose-error", "typing", "file-note"]) setText($(id), "");
     $("end").hidden = $("sound").hidden = true;
   }
 
@@ -235,9 +242,19 @@ export class ChatView {
     return this.composer.enabled;
   }
 
-  /** Whether a file is being sent, which ends if the page goes. */
-  get uploading(): boolean {
-    return this.uploads?.busy ?? false;
+  /** Whether the patron has ended the chat on this page. */
+  get left(): boolean {
+    return this.course.left;
+  }
+
+  /** Whether something is being sent that would be lost with the page: a file, or a message in a chat that is no longer stored. */
+  get sending(): boolean {
+    return (this.uploads?.busy ?? false) || (this.course.left && this.connection.sending);
+  }
+
+  /** Sends the files that the patron had attached to the question. */
+  sendFiles(files: File[]): void {
+    if (files.length) void this.uploads?.add(files);
   }
 
   /** Is called when the frame or the tab was shown or hidden. */
@@ -308,13 +325,6 @@ export class ChatView {
     this.attention.setSilent(on);
   }
 
-  /** Notes that the patron has ended the chat in another tab. */
-  leftElsewhere(): void {
-    if (this.course.left) return;
-    this.connection.end();
-    this.endHere();
-  }
-
   private choose(what: Partial<typeof this.course>): void {
     Object.assign(this.course, what);
     this.render();
@@ -335,9 +345,10 @@ export class ChatView {
         this.showTyping(false);
         if (!this.model.find("s" + e.seq)) answers.push(e.seq);
       }
-      const sentElsewhere: boolean = said && e.from === "patron" && !this.model.find(e.id ?? "");
-      if (sentElsewhere && this.attention.isNews(e.seq)) {
-        // A chat that comes from another site has no read marker, but the patron has read what they replied to.
+      const sentElsewhere: boolean = e.kind === "message" && e.from === "patron" && !this.model.find(e.id ?? "");
+      if (sentElsewhere && !this.saved.read && this.attention.isNews(e.seq)) {
+        // A chat that comes from another site may have no read marker, but the patron has read what they replied to. If there is a
+        // marker, it knows better: the message may have waited for a connection.
         this.attention.read(e.seq);
         this.list.end.follow();
       }
@@ -419,10 +430,11 @@ export class ChatView {
 
   private refused(id: string, code: string): void {
     const line = this.model.find(id);
-    if (!line) return;
+    if (!line || this.abort.signal.aborted) return;
     line.delivery = "refused";
     line.reason = t(code === "chat-closed" ? "not.sent.closed" : "not.sent");
     setText($("file-note"), line.reason);
+    this.reportLoss(t("ended.unsent"));
     this.render();
   }
 
@@ -447,8 +459,20 @@ export class ChatView {
   }
 
   private showBanner(): void {
-    const trouble = this.held ? t("held") : this.connected ? "" : t("offline") + " " + t("offline.back");
-    setText($("banner"), this.course.left ? "" : trouble);
+    if (this.abort.signal.aborted) return;
+
+    const offline = this.connected ? "" : t("offline") + " " + t("offline.back");
+    const departing = this.departure?.retrying ? t("availability.unreachable") : this.returnFailed ? t("contact.failed") : "";
+    const trouble = this.held ? t("held") : this.course.left ? departing : offline;
+    setText($("banner"), `${this.loss} ${trouble}`.trim());
+  }
+
+  /** Says in the banner that something was not sent, if the chat has no message box any more. */
+  private reportLoss(text: string): void {
+    if (!this.course.left) return;
+
+    this.loss = text;
+    this.showBanner();
   }
 
   /** Reads the ticket's address, repeatedly while the chat can continue: a correction has no event. */
@@ -477,7 +501,7 @@ export class ChatView {
 
   /** Asks whether staff have replaced the address that the page shows, which has no event. */
   private async checkShownAddress(): Promise<void> {
-    if (this.address.shown && this.attention.visible && !this.course.lost && (await this.leaving)) await this.readAddress();
+    if (this.address.shown && this.attention.visible && !this.course.lost && this.departure?.confirmed !== false) await this.readAddress();
   }
 
   /** Opens the form for the transcript link, with the patron's address unless staff have replaced it. */
@@ -540,12 +564,17 @@ export class ChatView {
     }
   }
 
+  /** The seq up to which the patron proves to have seen the chat by acting now. What they send may arrive much later. */
+  private get seenUpTo(): number {
+    return Math.max(this.lastSeq, this.attention.readUpTo);
+  }
+
   private send(text: string): void {
     const id = newId();
     this.model.addDraft(id, text, new Date().toISOString());
     this.render();
     this.list.end.follow();
-    this.connection.send({ id, text });
+    this.connection.send({ id, text, seen: this.seenUpTo });
     this.skipped = undefined; // the conversation has moved on
     this.reportSeen();
   }
@@ -560,7 +589,8 @@ export class ChatView {
           this.list.end.follow();
         },
         progress: (id, part) => this.list.progress(id, part),
-        send: (f, id, progress, signal) => this.connection.sendFile(f, id, progress, signal),
+        seen: (): number => this.seenUpTo,
+        send: (f, id, seen, progress, signal) => this.connection.sendFile(f, id, seen, progress, signal),
         sent: (id, answer) => {
           const line = this.model.find(id);
           if (line?.file && !line.file.url) line.file = { ...line.file, url: answer.file };
@@ -571,26 +601,44 @@ export class ChatView {
           this.render();
           return was;
         },
+        failed: (reasons: string): void => this.reportLoss(reasons),
         unsent: (files) => this.page.storage.update({ uploads: files }),
       },
       this.abort.signal,
     );
   }
 
-  private leave(): void {
-    void this.endChat("again");
+  /** Ends the chat, which the other tabs forget. It reports whether the desk has learnt that at the first attempt. */
+  private endChat(focus = ""): Promise<boolean> {
+    const seen = this.seenUpTo;
+    this.connection.end();
+    this.departure = new Departure(this.connection.sending || this.sending, {
+      flush: async (): Promise<boolean> => {
+        const flushed = await this.connection.flush();
+        if (flushed) await this.uploads?.settled;
+        return flushed;
+      },
+      discard: (): void => this.connection.discard(),
+      leave: (late: boolean): Promise<boolean> => this.postLeave(seen, late),
+      changed: (): void => this.showBanner(),
+    });
+
+    this.page.tabs.tell({ type: "forget", chat: this.chat });
+    this.endHere(focus);
+    void this.departure.run();
+    return this.departure.attempt();
   }
 
-  /** Ends the chat at the desk, and says so in all tabs. */
-  private endChat(focus = ""): Promise<boolean> {
-    const said = (this.leaving = this.connection.leave(this.course.answeredByFAQ));
-    this.page.tabs.tell({ type: "left", chat: this.chat });
-    this.endHere(focus);
-    return said;
+  /** Tells the desk that the patron has left, and reports whether it has answered. It refuses a late request if they have written elsewhere. */
+  private async postLeave(seen: number, late: boolean): Promise<boolean> {
+    const sent = this.model.messages.filter((m: Message): boolean => m.from === "patron" && m.seq > seen && m.id !== this.saved.opening.id);
+    const got = await this.connection.leave({ helped: this.course.answeredByFAQ, seen, ...(late && { sent_since: sent.length }) });
+    if (got.ok && late) await clearIfOvertaken(this.chat, this.saved.opening.token); // before any request counts as presence
+    return !retryable(got) && got.status !== 429;
   }
 
   /** Shows that the patron has ended the chat. */
-  private endHere(focus = ""): void {
+  private endHere(focus: string): void {
     this.course.leftUnanswered ||= this.model.phase === "waiting";
     this.course.left = this.course.canReturn = true;
     this.expiry.answerWait.cancel();
@@ -700,7 +748,7 @@ export class ChatView {
     if (this.rateable !== undefined) return this.rateable;
     this.rateable = false;
     void (async () => {
-      await this.leaving;
+      await this.departure?.confirmation; // the desk takes no rating of a chat that goes on
       this.rateable = !(await this.connection.status())?.no_rating;
       this.render();
 
@@ -746,12 +794,20 @@ export class ChatView {
     await this.endChat("again");
   }
 
-  /** Goes on with the chat that the patron has ended. Where that is too late the button goes. */
+  /**
+   * Goes on with the chat that the patron has ended. Where that is too late the button goes. The departure is confirmed first, so that
+   * no retry of it can follow.
+   */
   private async comeBack(): Promise<void> {
-    await this.leaving;
-    const got = await this.connection.post("here", {});
+    const got = (await this.departure?.attempt()) ? await this.connection.postAnywhere("here", {}) : undefined;
+    if (this.abort.signal.aborted) return;
+
+    this.returnFailed = !got || retryable(got);
+    this.showBanner();
+    if (this.returnFailed) return;
+
     this.course.canReturn = false;
-    if (!got.ok) return this.render("again");
+    if (!got?.ok) return this.render("again");
     this.close();
     this.page.onReturn({ ...this.saved, unsent: [], uploads: [], draft: "", ending: undefined });
   }

@@ -58,6 +58,12 @@ export interface QuestionRequest {
   locale?: string;
 }
 
+export interface LeaveRequest {
+  helped?: boolean;
+  seen: number;
+  sent_since?: number;
+}
+
 export interface QuestionReceipt {
   ticket: string;
 }
@@ -163,13 +169,14 @@ export interface Problem {
   title?: string;
   detail?: string;
   field?: string;
+  file_name?: string;
   next_open?: string;
   form?: string;
 }
 
 export type ClientFrame =
   | { type: "auth"; token: string; after: number; epoch: number }
-  | { type: "message"; id: string; text: string }
+  | { type: "message"; id: string; text: string; seen?: number }
   | { type: "typing"; on: boolean }
   | { type: "visibility"; visible: boolean }
   | { type: "seen"; seq: number; visible: boolean }

@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
-import { setup, t } from "../chat/texts";
-import { $, button, make, setText } from "../shared/dom";
-import { fileProblem, formatSize, maxFile, watchForFiles } from "../shared/file";
-import { icon } from "./icon";
-import { reveal } from "./reveal";
+import { $, make } from "../shared/dom";
+import { AttachmentList } from "./attachmentlist";
 
 /** Removes the checkboxes in which a rejected form has kept its files, and returns the ticked files. */
 function takeKeptFiles(box: HTMLElement): File[] {
@@ -16,97 +13,29 @@ function takeKeptFiles(box: HTMLElement): File[] {
   });
 }
 
-/**
- * Replaces the file input with a list to which files can be added, dropped or pasted. It returns a check
- * to run before sending, because a browser cannot read a file that has since been edited or moved.
- */
-export function enhanceAttachments(): () => Promise<boolean> {
+/** Replaces the hosted form's file input with a list. */
+export function enhanceAttachments(): AttachmentList {
   const box = $("attachments");
   const choose = $("choose");
   const submitted = $<HTMLInputElement>("file");
-  const limit = Number(box.getAttribute("data-limit"));
-  const files = new Map<File, HTMLElement>(); // with their rows
-
-  function updateInput(): void {
-    const transfer = new DataTransfer();
-    for (const file of files.keys()) transfer.items.add(file);
-    submitted.files = transfer.files;
-  }
-
-  function addRow(file: File): void {
-    const row = make("p", "help-file");
-    const label = make("span");
-    label.append(make("bdi", "", file.name), " ", make("small", "", formatSize(file.size, setup.locale)));
-
-    const onRemove = () => {
-      choose.focus();
-      removeRow(file);
-    };
-    const remove = button("icon", "", onRemove, t("form.files.remove", { name: file.name }));
-    remove.append(icon("close"));
-    row.append(icon("doc"), label, remove);
-    choose.before(row);
-    files.set(file, row);
-  }
-
-  function removeRow(file: File): void {
-    files.get(file)?.remove();
-    files.delete(file);
-    updateInput();
-  }
-
-  /** Removes folders and unreadable files, and returns their names. */
-  async function removeUnreadable(): Promise<string> {
-    const names: string[] = [];
-    for (const file of files.keys()) {
-      if ((await fileProblem(file)) !== "failed") continue;
-
-      names.push(file.name);
-      removeRow(file);
-    }
-    return names.join(", ");
-  }
-
-  async function checkFiles(): Promise<boolean> {
-    const name = await removeUnreadable();
-    if (!name) return true;
-
-    setText($("file-error"), t("form.files.unreadable", { name }));
-    reveal(choose);
-    return false;
-  }
-
-  async function add(chosen: File[]): Promise<void> {
-    const refused: string[] = [];
-    for (const file of chosen) {
-      const total = [...files.keys()].reduce((sum, f) => sum + f.size, file.size);
-      if (total > maxFile || files.size === limit) {
-        refused.push(file.name);
-      } else {
-        addRow(file);
-      }
-    }
-
-    updateInput();
-    const name = await removeUnreadable();
-    const unreadable = name && t("form.files.unreadable", { name });
-    const full = refused.length ? t("form.files.full", { name: refused.join(", "), max: limit }) : "";
-    setText($("file-error"), `${full} ${unreadable}`.trim());
-  }
 
   // The input stays last in the form, so that all text is sent before the files.
   submitted.hidden = true;
   $("form").append(submitted);
   $("form-contact").before(box);
   choose.hidden = false;
+  box.append(Object.assign(make("input"), { type: "file", multiple: true, hidden: true, id: "picker" }));
 
-  const picker = Object.assign(make("input"), { type: "file", multiple: true, hidden: true, id: "picker" });
-  box.append(picker);
-  watchForFiles({ button: choose, input: picker, text: $("question"), over: box, page: true }, add);
-  choose.addEventListener("paste", (e) => add([...(e.clipboardData?.files ?? [])]));
+  const list = new AttachmentList(box, {
+    place: (row: HTMLElement): void => choose.before(row),
+    changed: (): void => {
+      const transfer = new DataTransfer();
+      for (const file of list.files) transfer.items.add(file);
+      submitted.files = transfer.files;
+    },
+  });
 
-  for (const file of takeKeptFiles(box)) addRow(file);
-  if (submitted.files?.length) void add([...submitted.files]);
-  else updateInput();
-  return checkFiles;
+  const files = [...takeKeptFiles(box), ...(submitted.files ?? [])];
+  if (files.length) void list.add(files, $("file-error").textContent);
+  return list;
 }

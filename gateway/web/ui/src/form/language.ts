@@ -3,9 +3,11 @@
 // Takes what is in the form along to another language. It travels in the fragment, which no proxy sees, and the
 // new page replaces the old one, so that Back does not show it to the next person.
 
+import type { AttachmentList } from "./attachmentlist";
+
 type Field = HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement;
 
-/** Marks a fragment that holds the form. */
+/** Marks a fragment that holds the form. Its value names the files, which cannot come along. */
 const marker: string = "carried";
 
 function fieldsOf(form: HTMLFormElement): Field[] {
@@ -16,8 +18,8 @@ function isTickable(field: Field): field is HTMLInputElement {
   return field.type === "checkbox" || field.type === "radio";
 }
 
-function take(form: HTMLFormElement): URLSearchParams {
-  const taken = new URLSearchParams({ [marker]: "" });
+function take(form: HTMLFormElement, files: string): URLSearchParams {
+  const taken = new URLSearchParams({ [marker]: files });
   for (const field of fieldsOf(form)) if (!isTickable(field) || field.checked) taken.append(field.name, field.value);
   return taken;
 }
@@ -30,10 +32,11 @@ function fill(form: HTMLFormElement, taken: URLSearchParams): void {
 }
 
 /** Fills in what came from the page in another language, and has the language links take the form along. */
-export function carryForm(form: HTMLFormElement): void {
+export function carryForm(form: HTMLFormElement, attachments: AttachmentList | undefined): void {
   const came = new URLSearchParams(location.hash.slice(1));
   if (came.has(marker)) {
     fill(form, came);
+    attachments?.askAgain(came.get(marker) ?? "");
     history.replaceState(history.state, "", location.pathname + location.search);
   }
 
@@ -42,7 +45,7 @@ export function carryForm(form: HTMLFormElement): void {
       if (event.ctrlKey || event.metaKey || event.shiftKey || form.hidden) return;
 
       event.preventDefault();
-      if (link.href !== location.href) location.replace(`${link.href}#${take(form)}`);
+      if (link.href !== location.href) location.replace(`${link.href}#${take(form, attachments?.names ?? "")}`);
     });
   }
 }

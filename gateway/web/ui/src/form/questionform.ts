@@ -20,7 +20,8 @@ function lengthError(input: HTMLInputElement): string {
 }
 
 function enhance(form: HTMLFormElement): void {
-  carryForm(form);
+  const attachments = document.getElementById("attachments") ? enhanceAttachments() : undefined;
+  carryForm(form, attachments);
 
   const inputs = [...form.querySelectorAll<HTMLInputElement>("[data-max]")];
   for (const input of inputs) {
@@ -31,7 +32,6 @@ function enhance(form: HTMLFormElement): void {
     group.addEventListener("input", (): void => setError(group, ""));
   }
 
-  const checkFiles = document.getElementById("attachments") && enhanceAttachments();
   form.addEventListener("click", followErrorLink);
   $("send").addEventListener("click", (event: MouseEvent): void => {
     if (event.detail > 1) event.preventDefault(); // it would send without a file that the first click has removed
@@ -40,7 +40,8 @@ function enhance(form: HTMLFormElement): void {
     event.preventDefault();
     const tooLong = inputs.find(lengthError);
     if (tooLong) reveal(tooLong);
-    else if (!checkFiles || (await checkFiles())) await send(form);
+    else if (attachments && !(await attachments.check())) reveal($("choose"));
+    else await send(form);
   });
 
   suggestFAQs($("subject"), $("question"));

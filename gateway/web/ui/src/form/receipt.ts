@@ -7,8 +7,15 @@ export function expireReceipt(): void {
   const receipt = document.querySelector<HTMLElement>("[data-empty-form]");
   if (!receipt) return;
 
-  whenIdle((): void => {
+  const showForm = (): void => {
     receipt.remove(); // the next page may be slow to load
     location.replace(receipt.dataset.emptyForm ?? "");
+  };
+  whenIdle(showForm);
+
+  // Some browsers keep even a page with no-store for Back.
+  addEventListener("pagehide", (): void => receipt.remove());
+  addEventListener("pageshow", (event: PageTransitionEvent): void => {
+    if (event.persisted) showForm();
   });
 }

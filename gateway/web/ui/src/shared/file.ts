@@ -93,13 +93,17 @@ export async function uploadFile<T>(
   headers: Record<string, string>,
   progress: (part: number) => void,
   signal: AbortSignal,
+  fields: Record<string, string> = {},
 ): Promise<Outcome<T>> {
   if (isPicture(file.type)) uploadedPictures.set(id, URL.createObjectURL(file));
 
+  const form = new FormData();
+  for (const [name, value] of Object.entries({ id, ...fields })) form.append(name, value);
+  form.append("file", file);
   for (let round = 1; ; round++) {
     let got: Outcome<T> | undefined;
     for (const url of urls) {
-      got = await post<T>(url, file, id, headers, progress, signal);
+      got = await postForm<T>(url, form, headers, progress, signal);
       if (signal.aborted || !retryable(got)) return got;
     }
     if (round === rounds) return got!;
@@ -108,28 +112,25 @@ export async function uploadFile<T>(
 }
 
 /** Makes one attempt, by XMLHttpRequest, since fetch doesn't report the progress of an upload. */
-function post<T>(url: string, file: File, id: string, headers: Record<string, string>, progress: (part: number) => void, signal: AbortSignal): Promise<Outcome<T>> {
+export function postForm<T>(url: string, form: FormData, headers: Record<string, string> = {}, progress?: (part: number) => void, signal?: AbortSignal): Promise<Outcome<T>> {
   return new Promise((resolve) => {
     const x = new XMLHttpRequest();
-    if (signal.aborted) return resolve(outcome<T>(x)); // a request that was never sent has no loadend
+    if (signal?.aborted) return resolve(outcome<T>(x)); // a request that was never sent has no loadend
     const stop = () => x.abort();
     let stalled = 0;
     const moved = () => {
       clearTimeout(stalled);
       stalled = window.setTimeout(stop, quietMs);
     };
-    x.upload.addEventListener("progress", (e) => (moved(), progress(e.loaded / e.total)));
+    x.upload.addEventListener("progress", (e) => (moved(), progress?.(e.loaded / e.total)));
     x.addEventListener("loadend", () => {
       clearTimeout(stalled);
-      signal.removeEventListener("abort", stop);
+      signal?.removeEventListener("abort", stop);
       resolve(outcome<T>(x));
     });
-    signal.addEventListener("abort", stop);
+    signal?.addEventListener("abort", stop);
     x.open("POST", url);
     for (const [name, value] of Object.entries({ Accept: "application/json", ...headers })) x.setRequestHeader(name, value);
-    const form = new FormData();
-    form.append("id", id);
-    form.append("file", file);
     moved();
     x.send(form);
   });
