@@ -303,6 +303,7 @@ func (v visit) filesWithEitherButton() {
 		v.chat.run(`$('#attachments [aria-label="Remove b.txt"]').click()`)
 		v.as("ana", &desk.SetDuty{On: true})
 		v.chat.until(both + ` && $("#keep-box").checkVisibility()`)
+		v.chat.until(`$("#start-button").offsetTop === $("#other-way").offsetTop && $("#start-button").offsetTop === $("#choose").offsetTop`)
 	}
 
 	writeWhileChatOpens()

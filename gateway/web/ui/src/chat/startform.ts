@@ -274,6 +274,7 @@ export class StartForm {
     other.className = both ? "main" : "quiet";
     $("start-button").className = both ? "quiet" : "main";
     $("choose").hidden = !mail && !both && $("attachments").hidden && !holdsFocus($("choose"));
+    $("choose-label").hidden = !other.hidden; // three labels need two rows
     if (!this.busy) {
       other.textContent = t(both ? "start" : mail ? "by.chat" : "by.mail");
       $("start-button").textContent = t(mail || both ? "ask.send" : "start");
