@@ -64,6 +64,7 @@ func (s *state) apply() (Result, error) {
 func (s *state) settle() {
 	s.endLapseOnActivity()
 	s.recordActivity()
+	s.reviewLateAnswers()
 	s.moveWaits()
 	s.updateQueues()
 	s.settleDraftFiles()

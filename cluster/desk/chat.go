@@ -150,12 +150,21 @@ type Chat struct {
 	// ticket, or 0; see readUpTo.
 	StaffEmailSeq uint64 `since:"17"`
 
-	// Danger is set once a message of the patron suggests that they are in danger. It only stops the email
-	// of unseen messages; see readUpTo.
+	// Danger is set once a message of the patron suggests that they are in danger. It only stops
+	// automatic emails and quotes; see chat_withheld.go.
 	Danger bool `since:"17"`
 
 	// TranscriptLink is the TranscriptLinkID of the emailed link that opens the chat; "" = none.
 	TranscriptLink string `since:"17"`
+
+	// WithheldSeq is the desk's seq when the chat last stopped being urgent, or 0. Earlier messages stay withheld.
+	WithheldSeq uint64 `since:"18"`
+
+	// RetiredEmails has the addressID of each address that staff have removed or replaced.
+	RetiredEmails []string `since:"18"`
+
+	// BeforeAnswer is set while a reply in the chat's ticket keeps it off the missed list.
+	BeforeAnswer answeredWait `since:"18"`
 }
 
 // TransferOffer is a transfer offered to a colleague. An empty To means none.
@@ -459,7 +468,7 @@ func (x *OpenChat) apply(s *state) (Result, error) {
 	question.Answers = s.locateAnswers(x.Department, x.Question, x.FieldLines, x.ExtraLines)
 	if chat := s.resumableChat(token); chat != nil {
 		s.attach(chat, x.Node)
-		chat.Danger = chat.Danger || x.Danger
+		s.markDanger(chat, x.Danger)
 		return s.addPatronMessage(chat, question)
 	}
 

@@ -29,18 +29,24 @@ func answerTicket(src ReadTx, chat *Chat) *Ticket {
 	return t
 }
 
-// patronReplyAddress returns the email address for replies to a chat's patron, or "" if none is known
-// or may be used.
-func patronReplyAddress(src ReadTx, chat *Chat) string {
-	if withholdsMail(src, chat) {
+// patronAddress returns the email address for replies to a chat's patron, or "" if none is known.
+func patronAddress(src ReadTx, chat *Chat) string {
+	own := ticketOf(src, chat.Number)
+	switch {
+	case own != nil && (lostAddress(src, own) || (chat.Email == "" && chat.hasRetired(own.Email))):
 		return ""
-	}
-
-	t := answerTicket(src, chat)
-	if t == nil {
+	case answerTicket(src, chat) == nil:
 		return chat.Email
 	}
-	return ticketOf(src, chat.Number).Email // in the merge target, the patron may only be on Cc
+	return own.Email // in the merge target, the patron may only be on Cc
+}
+
+// patronReplyAddress is like patronAddress, but returns "" if the chat's messages are not emailed.
+func patronReplyAddress(src ReadTx, chat *Chat) string {
+	if withholdsMail(src, chat) || withholdsAutomaticMail(src, chat) {
+		return ""
+	}
+	return patronAddress(src, chat)
 }
 
 // scheduleAnswerMail schedules an email with the unread messages of a patron who has left, if their
@@ -50,6 +56,8 @@ func (s *state) scheduleAnswerMail(chat *Chat) Result {
 	if len(chat.Attached) > 0 || chat.Masked || hasTimer(s.tx, TimerPatronGone, chat.Number) {
 		return Result{}
 	}
+
+	s.listWithheld(chat)
 
 	to := patronReplyAddress(s.tx, chat)
 	messages := s.unreadMessages(chat)
@@ -87,6 +95,8 @@ func (s *state) mailIfPatronLeft(chat *Chat) {
 	s.scheduleAnswerMail(chat)
 	if hasTimer(s.tx, TimerAnswer, chat.Number) {
 		s.recordUndo(chat, undoAnswer, nil)
+	} else {
+		s.emitWithheld(chat)
 	}
 }
 
@@ -94,7 +104,7 @@ func (s *state) mailIfPatronLeft(chat *Chat) {
 func (s *state) mailAnswer(chat *Chat) Result {
 	messages := s.unreadMessages(chat)
 	t := answerTicket(s.tx, chat)
-	if len(chat.Attached) > 0 || chat.Masked || len(messages) == 0 || (t == nil && patronReplyAddress(s.tx, chat) == "") {
+	if len(chat.Attached) > 0 || chat.Masked || len(messages) == 0 || patronReplyAddress(s.tx, chat) == "" {
 		return Result{}
 	}
 

@@ -57,6 +57,7 @@ type ReplyAddress struct {
 	Email    string // "" = none, or it was set on a ticket that the actor may not read
 	Ticket   uint64 // the chat's ticket, if its address differs from the chat's
 	Proposed bool   // the chat's address is a proposal for Ticket
+	Removed  bool   // Ticket has no address, because staff removed it
 
 	SetOnTicket bool // the address did not come from the chat
 
@@ -67,12 +68,13 @@ type ReplyAddress struct {
 // to the chat, and nodes, are told of a difference.
 func (r Reader) ReplyAddress(chat *Chat) ReplyAddress {
 	t := ticketOf(r.src, chat.Number)
-	differs := t != nil && t.Email != "" && !chat.Masked && !sameAddress(t.Email, chat.Email)
+	removed := t != nil && chat.Email != "" && lostAddress(r.src, t)
+	differs := t != nil && (t.Email != "" || removed) && !chat.Masked && !sameAddress(t.Email, chat.Email)
 	if !differs || (r.who.Kind != StaffKind && r.who.Kind != NodeKind) || !r.CanInChat(chat, ReadChat) {
 		return ReplyAddress{Email: chat.Email}
 	}
 
-	address := ReplyAddress{Ticket: t.Number, Proposed: proposedAddress(r.src, t) != ""}
+	address := ReplyAddress{Ticket: t.Number, Removed: removed, Proposed: proposedAddress(r.src, t) != ""}
 	address.StopsChatReplies = stopsChatReplies(r.src, chat)
 	address.SetOnTicket = lastEntryAbout(r.src, t, RequesterChanged) != 0
 	if _, err := r.TicketOf(chat.Number); err == nil || !address.SetOnTicket {

@@ -2,11 +2,15 @@
 
 package desk
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
 // A late answer is a reply that staff write in a chat's ticket after the patron has left. They choose the
 // ticket's status with it, so the chat need not join the missed list if its owner never wraps it up. A
-// chat message never counts, even if it is emailed: it may only say "Are you still there?".
+// chat message never counts, even if it is emailed: it may only say "Are you still there?". A late
+// answer also takes a chat off that list, until it is withdrawn or fails.
 
 // markLateAnswer sets LateAnswer on a reply that staff have written in a chat's ticket. The caller stores
 // the entry.
@@ -15,7 +19,85 @@ func (s *state) markLateAnswer(t *Ticket, e *TicketEntry) {
 		return
 	}
 	chat := get[Chat](s, chatKey(t.Chat))
-	e.LateAnswer = chat != nil && len(chat.Attached) == 0
+	if chat == nil {
+		return
+	}
+
+	listed := chat.List() == Missed && s.has(featureReplyEndsMissed)
+	e.LateAnswer = listed || len(chat.Attached) == 0
+	s.markAnswerChanged(e)
+}
+
+// answeredWait is the wait on the missed list that a late answer has settled.
+type answeredWait struct {
+	Seq  uint64 // of the answer
+	Wait settledWait
+}
+
+// markAnswerChanged is called when a reply is written, withdrawn, lost or resent. It marks the chat of
+// its ticket for reviewLateAnswers.
+func (s *state) markAnswerChanged(e *TicketEntry) {
+	if !s.has(featureReplyEndsMissed) || !e.isOwnReply() {
+		return
+	}
+	if t := s.loadTicket(e.Ticket); t != nil && t.Chat != 0 && !slices.Contains(s.answeredChats, t.Chat) {
+		s.answeredChats = append(s.answeredChats, t.Chat)
+	}
+}
+
+// reviewLateAnswers takes the marked chats off the missed list, or puts them back. It runs after the
+// command, so that it sees the final state of their replies.
+func (s *state) reviewLateAnswers() {
+	for _, number := range s.answeredChats {
+		chat := get[Chat](s, chatKey(number))
+		switch {
+		case chat == nil || chat.Masked || chat.State != Closed:
+		case chat.List() == Missed:
+			s.settleByAnswer(chat)
+		case chat.BeforeAnswer.Seq != 0 && !s.hasAnswerSince(chat, chat.BeforeAnswer.Seq):
+			s.resumeAfterLostAnswer(chat)
+		default:
+			s.listWithheld(chat)
+		}
+	}
+}
+
+// settleByAnswer takes a closed chat off the missed list if it has a late answer.
+func (s *state) settleByAnswer(chat *Chat) {
+	if e := s.lateAnswer(chat); e != nil {
+		chat.BeforeAnswer = answeredWait{Seq: e.Seq, Wait: s.settleUndoably(chat, false, nil)}
+		s.saveWrapUp(chat, e.By)
+	}
+}
+
+// resumeAfterLostAnswer reverses settleByAnswer, unless the chat has been dealt with since.
+func (s *state) resumeAfterLostAnswer(chat *Chat) {
+	wait := chat.BeforeAnswer.Wait
+	chat.BeforeAnswer = answeredWait{}
+	if chat.Settled == wait.SettledAfter && chat.FollowUp == "" {
+		s.resumeChatWait(chat, wait)
+	}
+	s.saveWrapUp(chat, s.staffActor())
+}
+
+// hasAnswerSince reports whether a chat's ticket has a late answer from seq on that is not lost.
+func (s *state) hasAnswerSince(chat *Chat, seq uint64) bool {
+	own := ticketOf(s.tx, chat.Number)
+	if own == nil {
+		return false
+	}
+
+	for e := range each[TicketEntry](s.tx, Range{Prefix: string(own.key()), Limit: summaryPageSize, Desc: true}) {
+		if e.Seq >= seq && e.LateAnswer && !e.Holding && !e.isLost() {
+			return true
+		}
+	}
+	return false
+}
+
+// isLost reports whether an entry's email was withdrawn or may not have arrived.
+func (e *TicketEntry) isLost() bool {
+	return e.Mail == OutUndone || e.Mail == OutFailed || e.Mail == OutUnconfirmed
 }
 
 // isNewReply reports whether e is a reply that a staff member has just written in a ticket.
@@ -37,8 +119,7 @@ func (s *state) lateAnswer(chat *Chat) *TicketEntry {
 
 	var last *TicketEntry
 	for _, e := range newestEntries(s.tx, own) {
-		lost := e.Mail == OutUndone || e.Mail == OutFailed || e.Mail == OutUnconfirmed
-		if (e.LateAnswer || e.Holding) && !lost {
+		if (e.LateAnswer || e.Holding) && !e.isLost() {
 			last = e
 			break
 		}

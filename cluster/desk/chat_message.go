@@ -142,7 +142,7 @@ func (x *PostChatMessage) apply(s *state) (Result, error) {
 			return Result{}, err
 		}
 
-		chat.Danger = chat.Danger || x.Danger
+		s.markDanger(chat, x.Danger)
 		return s.addPatronMessage(chat, ChatMessage{Kind: TextMessage, ID: x.ID, Text: x.Text, seen: x.Seen})
 	}
 

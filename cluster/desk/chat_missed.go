@@ -17,8 +17,13 @@ type MissedChat struct {
 	Waited     time.Duration // how long the patron had waited
 	Name       string        // as the patron gave it, unverified
 	Contact    bool          // the patron left an address
-	Answered   bool          // the patron wrote again after a reply
+	Answered   bool          // staff had replied in it
 	First      string        // the question's first line, shortened
+
+	OwnTicket uint64 // the chat's ticket; 0 = none
+	Emailed   bool   // it ends with a reply, which was emailed in OwnTicket
+	Withheld  bool   // see Reader.HasWithheldMessage
+	LastReply string // with Emailed: the reply's first line, shortened
 }
 
 // firstLineRunes is how much of the question the list shows.
@@ -179,6 +184,17 @@ func (r Reader) MissedChat(chat *Chat) MissedChat {
 		Name:       chat.Name,
 		Contact:    chat.Email != "",
 		Answered:   chat.Answered,
+		OwnTicket:  r.TicketNumberOf(chat),
+		Withheld:   r.HasWithheldMessage(chat),
+	}
+
+	if m.OwnTicket != 0 {
+		x := lastExchange(r.src, chat)
+		emailed, _ := r.EmailedRecipients(chat.Number) // none if the messages are hidden
+		if !x.waits && x.answer != nil && emailed[x.answer.Number] != nil {
+			m.Emailed = true
+			m.LastReply = shorten(x.answer.Text)
+		}
 	}
 
 	if l := r.WaitingQuestion(chat); l != nil {

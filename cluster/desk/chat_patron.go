@@ -185,6 +185,10 @@ func (s *state) patronGone(chat *Chat, why string) Result {
 type SetContact struct {
 	Chat        uint64
 	Name, Email string
+
+	// RemoveEmail removes the address; see chat_remove_email.go. It is only for staff, and Email must be
+	// empty. The result's Ticket is set if the chat's ticket had an address, even if it keeps it.
+	RemoveEmail bool `since:"18"`
 }
 
 func (x *SetContact) apply(s *state) (Result, error) {
@@ -200,8 +204,13 @@ func (x *SetContact) apply(s *state) (Result, error) {
 	if err := firstError(checkShort(x.Name, FieldName, 200), checkEmail(x.Email)); err != nil {
 		return Result{}, err
 	}
-	if chat.Erased() {
+	switch {
+	case chat.Erased():
 		return Result{}, &Error{Code: Ended, At: chat.ClosedAt, Chat: chat.Number}
+	case x.RemoveEmail && s.staffActor() == "":
+		return Result{}, refuse(NotAllowed)
+	case x.RemoveEmail && x.Email != "":
+		return Result{}, refuseField(Invalid, FieldEmail)
 	}
 
 	same := (x.Name == "" || x.Name == chat.Name) && (x.Email == "" || x.Email == chat.Email)
@@ -229,6 +238,9 @@ func (x *SetContact) apply(s *state) (Result, error) {
 		result = result.and(s.addressGiven(chat, previous))
 		s.scheduleAnswerMail(chat)
 	}
+	if x.RemoveEmail {
+		result = result.and(s.removeEmail(chat))
+	}
 	return result, nil
 }
 
@@ -250,6 +262,7 @@ func (x *MarkSeen) apply(s *state) (Result, error) {
 	}
 
 	seq := chat.receivable(x.Seq)
+	before := *chat
 	value := ""
 	if seq > chat.Received {
 		chat.Received = seq
@@ -267,6 +280,10 @@ func (x *MarkSeen) apply(s *state) (Result, error) {
 		if answer := lastExchange(s.tx, chat).answer; answer != nil && answer.Seq <= seq {
 			s.markReached(chat)
 		}
+	}
+
+	if chat.FollowUp == WaitInMissedList && s.hasSeenWithheld(before, *chat) {
+		s.markWaitMoved(chat)
 	}
 
 	put(s, chat)

@@ -14,7 +14,12 @@ import (
 
 // TranscriptLinkID identifies the transcript link of a chat for an address, without revealing the address.
 func TranscriptLinkID(chat *Chat, address string) string {
-	sum := sha256.Sum256([]byte("transcript " + chat.Token + " " + lower(strings.TrimSpace(address))))
+	return addressID("transcript", chat, address)
+}
+
+// addressID returns a hash of an address that is specific to a purpose and a chat.
+func addressID(purpose string, chat *Chat, address string) string {
+	sum := sha256.Sum256([]byte(purpose + " " + chat.Token + " " + lower(strings.TrimSpace(address))))
 	return hex.EncodeToString(sum[:12])
 }
 

@@ -36,21 +36,26 @@ func (c *Chat) notePatronMessage(seq, seen uint64) {
 func (c *Chat) isBanned() bool { return c.CloseReason == EndedBanned }
 
 // unreadMessages returns the staff messages that are to be emailed if the patron does not return,
-// oldest first. A client that never acknowledges messages is assumed to have them once it has polled.
+// oldest first.
 func (s *state) unreadMessages(chat *Chat) []*ChatMessage {
+	return unreadAfter(s.tx, chat, s.readUpTo(chat))
+}
+
+// unreadAfter is unreadMessages for a patron who has read up to a seq. A client that never acknowledges
+// messages is assumed to have them once it has polled.
+func unreadAfter(src ReadTx, chat *Chat, read uint64) []*ChatMessage {
 	if chat.isBanned() {
 		return nil
 	}
 
 	var mailed uint64
-	for _, m := range entryMessagesOf(s.tx, chat.Number) {
+	for _, m := range entryMessagesOf(src, chat.Number) {
 		mailed = max(mailed, slices.Max(m.Messages))
 	}
 
-	read := s.readUpTo(chat)
-	polled := chat.Detached.Add(-s.timeout(TimeoutPoll))
+	polled := chat.Detached.Add(-loadTimeouts(src)[TimeoutPoll])
 	var out []*ChatMessage
-	for _, m := range find[ChatMessage](s, Range{Prefix: string(chatKey(chat.Number)), Limit: maxUnread, Desc: true}) {
+	for _, m := range scan[ChatMessage](src, Range{Prefix: string(chatKey(chat.Number)), Limit: maxUnread, Desc: true}) {
 		fetched := chat.Received == 0 && m.At < polled && m.Seq == chat.receivable(m.Seq)
 		repliedTo := m.Seq <= chat.PatronSeen || (m.From == FromPatron && chat.PatronSeen == 0)
 		if m.Number <= mailed || repliedTo || m.Seq <= read || fetched {
@@ -76,21 +81,24 @@ func (m *ChatMessage) isForPatron() bool {
 	return m.From == FromStaff && m.Kind != NoteMessage && m.Text != redactedMask
 }
 
-// readUpTo returns the seq up to which a chat's messages need no email. Delivery is enough in a
-// sensitive chat, for messages that a reply in the ticket has superseded, and for those written before
-// staff entered the address.
+// readUpTo returns the seq up to which a chat's messages are not emailed. Delivery is enough in a
+// sensitive chat.
 func (s *state) readUpTo(chat *Chat) uint64 {
-	if !chat.tracksDisplay() || isSensitive(s.tx, chat) {
+	if isSensitive(s.tx, chat) {
+		return max(chat.Received, chat.WithheldSeq)
+	}
+	return max(seenUpTo(s.tx, chat), chat.WithheldSeq)
+}
+
+// seenUpTo returns the seq up to which a chat's messages need no email. Delivery is enough for messages
+// that a reply in the ticket has superseded, and for those written before staff entered the address.
+func seenUpTo(src ReadTx, chat *Chat) uint64 {
+	if !chat.tracksDisplay() {
 		return chat.Received
 	}
 
 	seen := max(chat.Shown, chat.LeftSeq, chat.StaffEmailSeq)
-	return min(chat.Received, max(seen, s.lastTicketReply(chat, seen)))
-}
-
-// isSensitive reports whether a chat's patron may not want its text in their mailbox.
-func isSensitive(src ReadTx, chat *Chat) bool {
-	return chat.NoStore || chat.Danger || load[UrgentChat](src, chatKey(chat.Number)) != nil
+	return min(chat.Received, max(seen, lastTicketReply(src, chat, seen)))
 }
 
 // withholdUnseen is called when a patron's address changes. If staff changed it, it may be another
@@ -127,15 +135,15 @@ func (r Reader) WithholdsUnseen(chat *Chat) bool {
 
 // lastTicketReply returns the seq of the last reply that staff wrote to a chat's patron in its ticket. It
 // returns 0 if there is none after the seq since.
-func (s *state) lastTicketReply(chat *Chat, since uint64) (last uint64) {
-	root := answerTicket(s.tx, chat)
+func lastTicketReply(src ReadTx, chat *Chat, since uint64) (last uint64) {
+	root := answerTicket(src, chat)
 	if root == nil {
 		return 0
 	}
 
-	patron := patronReplyAddress(s.tx, chat)
-	for _, t := range withMerged(s.tx, root) {
-		for e := range each[TicketEntry](s.tx, Range{Prefix: string(t.key()), Limit: summaryPageSize, Desc: true}) {
+	patron := patronAddress(src, chat)
+	for _, t := range withMerged(src, root) {
+		for e := range each[TicketEntry](src, Range{Prefix: string(t.key()), Limit: summaryPageSize, Desc: true}) {
 			if e.Seq <= max(since, last) {
 				break
 			}

@@ -207,6 +207,7 @@ func (x *MarkUrgent) apply(s *state) (Result, error) {
 		s.assign(s.loadTicket(t.Number), "", "")
 	}
 	s.keepOpen(chat)
+	s.stopAutomaticMail(chat)
 	s.callForHelp(chat, u, slices.Concat(contacts, u.Answered))
 
 	return result, nil
@@ -241,6 +242,9 @@ func (x *ResolveUrgent) apply(s *state) (Result, error) {
 	c, notified := s.helpCall(u)
 	s.endCall(chat.Number)
 	remove(s, u)
+	if s.has(featureWithholdInDanger) {
+		chat.WithheldSeq = s.meta.Seq // staff were told that those messages are not emailed
+	}
 	s.restartSilence(chat)
 	put(s, chat)
 	s.ringFreed(u)

@@ -40,6 +40,7 @@ func (s *state) setChatEmail(c *Chat, address string) {
 	if !SameAddress(address, c.Email) {
 		s.cancelSystemMailTo(c.Number, c.Email)
 		s.moveTranscriptLink(c, c.Email, address)
+		s.retireEmail(c, c.Email, address)
 		c.Verified = false
 		c.EmailFromPatron = false
 		c.Code.Hash = ""

@@ -22,6 +22,8 @@ import (
 //     ticket was promised, or staff's last message was a holding reply.
 //   - A holding reply ("One moment, please") is not an answer. It starts a wait if there is none.
 //   - A reply to a patron who left without an answer counts once they return or it can be emailed.
+//   - A message that is not emailed because the patron may be in danger leaves them waiting
+//     (chat_withheld.go).
 //   - A hand-over, a failed transfer or a promised wait makes an answer owed, whatever was written
 //     before (Chat.Owed).
 //   - Any other chat that ends without staff closing it waits for its owner's decision
@@ -123,7 +125,7 @@ func (s *state) leftWaiting(chat *Chat, x exchange) bool {
 		return chat.State == Missed
 	case chat.Masked:
 		return false
-	case chat.Owed || chat.Unreachable() || s.owesTicket(chat):
+	case chat.Owed || chat.Unreachable() || s.owesTicket(chat) || s.awaitsWithheldMessage(chat):
 		return true
 	case !x.waits:
 		return false

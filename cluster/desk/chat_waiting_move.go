@@ -66,7 +66,8 @@ func (s *state) resumePurge(chat *Chat) {
 }
 
 // followUp moves an ended chat's wait to its ticket or, without an email address, to the missed
-// list. It creates no ticket for a NoStore chat, because the ticket would store its text.
+// list. It creates no ticket for a NoStore chat, because the ticket would store its text, and none for a
+// withheld message, because staff have yet to choose email.
 func (s *state) followUp(chat *Chat) {
 	x := lastExchange(s.tx, chat)
 	if !s.leftWaiting(chat, x) {
@@ -75,7 +76,8 @@ func (s *state) followUp(chat *Chat) {
 	}
 
 	t := s.ownTicket(chat)
-	if chat.Masked || (t == nil && (chat.Email == "" || chat.NoStore)) {
+	withheld := chat.State == Closed && s.awaitsWithheldMessage(chat)
+	if chat.Masked || (t == nil && (chat.Email == "" || chat.NoStore || withheld)) {
 		if chat.State == Closed {
 			chat.FollowUp = WaitInMissedList
 			chat.Since = x.since

@@ -2,7 +2,8 @@
 
 package desk
 
-// settledWait holds what is needed to return a chat to the missed list after DismissChat or ContactPatron.
+// settledWait holds what is needed to return a chat to the missed list after DismissChat, ContactPatron
+// or a late answer.
 type settledWait struct {
 	Chat         uint64
 	SettledAfter uint64 // Chat.Settled as the command left it
@@ -16,6 +17,7 @@ type settledWait struct {
 	OutOfReach bool
 	Owed       bool
 	Undecided  bool
+	HadEmail   bool `since:"18"`
 }
 
 // settleUndoably calls end, which ends a missed chat, and settles the chat's wait. If undoable is set,
@@ -32,6 +34,7 @@ func (s *state) settleUndoably(chat *Chat, undoable bool, end func()) settledWai
 		OutOfReach: chat.OutOfReach,
 		Owed:       chat.Owed,
 		Undecided:  chat.Undecided,
+		HadEmail:   chat.Email != "" && s.has(featureReplyEndsMissed),
 	}
 
 	if chat.State == Missed {
@@ -77,7 +80,10 @@ func (s *state) resumeChatWait(chat *Chat, before settledWait) {
 		chat.FollowUp = before.FollowUp
 		chat.Undecided = before.Undecided
 	}
-	if !unchanged || chat.Email != "" {
+
+	// A chat that was listed although it had an address goes back there. Any other may have got one since.
+	hadAddress := before.HadEmail && before.FollowUp == WaitInMissedList
+	if !unchanged || (chat.Email != "" && !hadAddress) {
 		s.markWaitMoved(chat)
 	}
 }

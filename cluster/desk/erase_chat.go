@@ -77,6 +77,7 @@ func (r *eraser) emptyChat(chat *Chat) {
 	chat.Verified = false
 	chat.Code = AddressCode{}
 	chat.TranscriptLink = ""
+	chat.RetiredEmails = nil
 	chat.Danger = false
 	chat.Offer = TransferOffer{}
 	chat.Undo = ChatUndo{}

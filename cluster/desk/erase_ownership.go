@@ -207,7 +207,7 @@ func chatControls(src ReadTx, t *Ticket, previous string) bool {
 		return false
 	case containsAddress(t.Failed, t.Email):
 		return true
-	case t.Verified, !sameAddress(t.Email, previous):
+	case t.Verified, !sameAddress(t.Email, previous) && (previous != "" || !lostAddress(src, t)):
 		return false
 	}
 

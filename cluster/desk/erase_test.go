@@ -128,7 +128,7 @@ func twoChatLog() (log []desk.Envelope) {
 var notTexts = strings.Fields(`
 	.ID .IDs .Account .Staff .By .Owner .Joined .Watching .Answered .Involved .KeptFor .Rung .RingAcked .Declined .ClosedBy .Assignee .Department
 	.Departments .Library .Partner .With
-	.ReleasedBy .HandedOverBy .HandedOverFrom .FormerDepartments entry.Target chat.TranscriptLink
+	.ReleasedBy .HandedOverBy .HandedOverFrom .FormerDepartments entry.Target chat.TranscriptLink chat.RetiredEmails
 	.SnoozedBy .Node .MadeBy .Attached .Session .Token .Hash .File .Blob .Variants .Slug .Import .Locale .Language .Type
 
 	session due duty shiftoffer calendar rota rotastay node join authority deskkey certificate certificatelock identity staffaddress

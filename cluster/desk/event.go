@@ -40,7 +40,7 @@ const (
 	TransferLapsed     EventKind = "transfer-lapsed"    // Chat Staff(by) To; no answer in time, the owner keeps it; Value "answered" = the owner has answered
 	StaffJoined        EventKind = "staff-joined"       // Chat Staff
 	StaffLeft          EventKind = "staff-left"         // Chat Staff Value(ValueHelperLeft or "")
-	ContactChanged     EventKind = "contact-changed"    // Chat Staff(by, "" = the patron); Value AddressVerified or ""
+	ContactChanged     EventKind = "contact-changed"    // Chat Staff(by, "" = the patron); Value AddressVerified, AddressRemoved or ""
 	PatronAttached     EventKind = "patron-attached"    // Chat; Value "back" if they had left the claimed chat
 	PatronDetached     EventKind = "patron-detached"    // Chat
 	PatronGone         EventKind = "patron-gone"        // Chat; Value "left" or "silent": the patron of a claimed chat is away
@@ -71,6 +71,7 @@ const (
 
 	AnswerMailed          EventKind = "answer-mailed"     // Chat Department: unread messages were emailed in a quiet ticket
 	AnswerHeld            EventKind = "answer-held"       // Chat Staff(by); N = seconds until unread messages are emailed to the patron
+	AnswerWithheld        EventKind = "answer-withheld"   // Chat Staff(by): unread messages are not emailed, because the patron may be in danger
 	ContactWanted         EventKind = "contact-wanted"    // Chat Staff(by): the widget asks the patron for an email address
 	TicketLapsed          EventKind = "ticket-lapsed"     // Chat Staff(requested by): the patron gave no address, so there is no ticket
 	TicketOpened          EventKind = "ticket-opened"     // Ticket Department Staff(by, "" = the patron); Chat if it comes from one; Value = ValueOpenedByStaff

@@ -38,13 +38,17 @@ func (p *FAQProposal) key() key     { return key("").num(p.Number) }
 // proposalLibrary returns the library of a chat or ticket. ok is false if it must not be quoted: it
 // is missing, anonymised, erased, urgent, unstored or a practice chat.
 func proposalLibrary(src ReadTx, number uint64) (library string, ok bool) {
+	restricted := func(chat *Chat) bool {
+		return chat != nil && (chat.NoStore || load[UrgentChat](src, chat.key()) != nil)
+	}
+
 	var department string
 	if chat := load[Chat](src, chatKey(number)); chat != nil {
 		department = chat.Department
-		ok = !chat.Masked && !chat.NoStore && load[UrgentChat](src, chat.key()) == nil
+		ok = !chat.Masked && !restricted(chat)
 	} else if t := load[Ticket](src, ticketKey(number)); t != nil {
 		department = t.Department
-		ok = !t.Masked() && !t.Erased() && !isConfidential(src, t)
+		ok = !t.Masked() && !t.Erased() && !restricted(load[Chat](src, chatKey(t.Chat)))
 	}
 
 	if l := libraryOf(src, department); l != nil {

@@ -16,6 +16,18 @@ const (
 	// featureSweepsComplete means that RaiseLevel has finished the sweeps of migrateBatch, so Expire skips them.
 	featureSweepsComplete feature = level18
 
+	// featureWithholdInDanger stops all automatic email from a chat whose patron may be in danger.
+	featureWithholdInDanger feature = level18
+
+	// featureQuoteWholeChat quotes all of a patron's chat messages, so redacting any deletes the stored replies.
+	featureQuoteWholeChat feature = level18
+
+	// featureRemoveEmail lets staff remove a patron's address, and records those that they remove or replace.
+	featureRemoveEmail feature = level18
+
+	// featureReplyEndsMissed lets a reply in a chat's ticket take the chat off the missed list.
+	featureReplyEndsMissed feature = level18
+
 	// featureChangedVotes lets a visitor replace their vote on an FAQ; see VoteFAQ.Changed.
 	featureChangedVotes feature = level18
 )

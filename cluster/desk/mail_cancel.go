@@ -12,6 +12,7 @@ const (
 	addressChangedReason  = "cancelled because the patron's address was changed"
 	addressProposedReason = "cancelled because another address was given in the chat"
 	ccRemovedReason       = "cancelled because a recipient was removed from Cc"
+	dangerReason          = "cancelled because the patron may be in danger"
 )
 
 // isUnsent reports whether the email has certainly not reached its remaining recipients yet. A claimed
@@ -20,11 +21,14 @@ func (m *MailOut) isUnsent() bool {
 	return m.State == OutQueued || m.State == OutDeferred || m.State == OutClaimed
 }
 
-// WasCancelled reports whether the email failed only because a change of address stopped it in time.
+// WasCancelled reports whether the email failed only because the desk stopped it in time.
 func (m *MailOut) WasCancelled() bool {
-	reasons := []string{addressChangedReason, addressProposedReason, ccRemovedReason}
+	reasons := []string{addressChangedReason, addressProposedReason, ccRemovedReason, dangerReason}
 	return m.State == OutFailed && slices.Contains(reasons, m.LastError)
 }
+
+// WasWithheld reports whether the email was cancelled because its patron may be in danger.
+func (m *MailOut) WasWithheld() bool { return m.State == OutFailed && m.LastError == dangerReason }
 
 // unsentRecipients returns the addresses whose copy of an entry's email can still be stopped.
 func (s *state) unsentRecipients(e *TicketEntry) []string {
@@ -93,7 +97,11 @@ func (s *state) cancelSystemMailTo(chat uint64, address string) {
 func (s *state) withOwnMerged(t *Ticket) []*Ticket {
 	all := []*Ticket{t}
 	for _, n := range t.Links {
-		if part := s.loadTicket(n); part != nil && part.Merged == t.Number && sameAddress(part.Email, t.Email) {
+		part := s.loadTicket(n)
+		if part == nil || part.Merged != t.Number {
+			continue
+		}
+		if sameAddress(part.Email, t.Email) || (lostAddress(s.tx, t) && lostAddress(s.tx, part)) {
 			all = append(all, s.withOwnMerged(part)...)
 		}
 	}

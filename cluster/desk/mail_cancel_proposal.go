@@ -10,10 +10,13 @@ import (
 // stopRepliesForProposal fails the unsent emails to t's patron that accepting its proposal would resend.
 // Only a ticket's first proposal may do that, or a guest could keep suppressing another person's email.
 func (s *state) stopRepliesForProposal(t *Ticket) {
-	if proposedAddress(s.tx, t) == "" {
-		return
+	if proposedAddress(s.tx, t) != "" {
+		s.stopEmailsToResend(t, addressProposedReason)
 	}
+}
 
+// stopEmailsToResend fails those of emailsToResend that have yet to reach t's patron.
+func (s *state) stopEmailsToResend(t *Ticket, why string) {
 	for _, e := range emailsToResend(s.tx, t) {
 		unsent := s.unsentRecipients(e)
 		if !containsAddress(unsent, t.Email) {
@@ -23,7 +26,7 @@ func (s *state) stopRepliesForProposal(t *Ticket) {
 		if cc := withoutAddress(unsent, t.Email); len(cc) > 0 && e.Purpose == MailAnswer {
 			s.addCcCopy(t, e, cc)
 		}
-		s.failUnsentReply(e, t.Email, addressProposedReason)
+		s.failUnsentReply(e, t.Email, why)
 	}
 }
 

@@ -38,6 +38,11 @@ func removalsFrom(src ReadTx, tickets ...*Ticket) (out RemovedContent) {
 	for _, t := range tickets {
 		for _, related := range relatedTickets(src, t) {
 			out.add(related, withText(src, scan[TicketEntry](src, Range{Prefix: string(related.key())})))
+			for m := range each[ChatMessage](src, Range{Prefix: string(chatKey(related.Chat))}) {
+				if m.From == FromPatron && m.Redacted && m.Number > 1 { // replies quote it, though it is no entry
+					out.Texts = append(out.Texts, m.Text)
+				}
+			}
 		}
 	}
 

@@ -288,6 +288,7 @@ func (s *state) anonymise(chat *Chat, how string) Result {
 	chat.Verified = false
 	chat.Code = AddressCode{}
 	chat.TranscriptLink = ""
+	chat.RetiredEmails = nil
 	chat.Danger = false
 	chat.Offer = TransferOffer{}
 	chat.Masked = true

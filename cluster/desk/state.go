@@ -19,13 +19,14 @@ type state struct {
 	meta     *meta
 	timeouts *timeoutTable
 
-	tickets    map[uint64]*Ticket       // see loadTicket
-	movedChats []uint64                 // chats whose wait needs updating; see chat_waiting_move.go
-	leavers    []string                 // accounts whose shift ends with this command; see endWrapUps
-	changed    []AuditEntry             // see flushAuditChanges
-	changes    map[string][]AuditChange // by AuditEntry.Of; see trackAuditFields
-	events     []Event
-	undoLog    []func()
+	tickets       map[uint64]*Ticket       // see loadTicket
+	movedChats    []uint64                 // chats whose wait needs updating; see chat_waiting_move.go
+	answeredChats []uint64                 // see reviewLateAnswers
+	leavers       []string                 // accounts whose shift ends with this command; see endWrapUps
+	changed       []AuditEntry             // see flushAuditChanges
+	changes       map[string][]AuditChange // by AuditEntry.Of; see trackAuditFields
+	events        []Event
+	undoLog       []func()
 
 	cardMasked bool   // see Result.CardMasked
 	silent     bool   // see silently

@@ -531,7 +531,7 @@ func (r Reader) StaffWroteSubject(t *Ticket) bool {
 	case t.Chat != 0:
 		question := load[ChatMessage](r.src, chatMessageKey(t.Chat, 1))
 		derived := question == nil || question.hasExcerpt(t.Subject) || t.Subject == firstWords(question.Text)
-		return !derived && !isConfidential(r.src, t) && patronGaveAddress(r.src, t)
+		return !derived && !r.Confidential(t) && patronGaveAddress(r.src, t)
 	}
 
 	for e := range each[TicketEntry](r.src, Range{Prefix: string(t.key()), Limit: summaryPageSize}) {

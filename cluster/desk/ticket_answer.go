@@ -159,6 +159,7 @@ func (s *state) withdraw(e *TicketEntry) {
 	s.dropSMS(e)
 	s.revertReasons(e)
 	s.uncountReply(e)
+	s.markAnswerChanged(e)
 	e.Mail = OutUndone
 	e.MailID = 0
 	put(s, e)

@@ -314,6 +314,9 @@ type SetTicketRequester struct {
 	// (Field "proposal") unless Ticket, Email and Resend still match the proposal.
 	Accept bool     `since:"10"`
 	Resend []uint64 `since:"10"` // entry numbers of AddressProposal.Replies
+
+	// RemoveEmail removes the requester's address, also from the ticket's chat. Email must be empty.
+	RemoveEmail bool `since:"18"`
 }
 
 func (x *SetTicketRequester) apply(s *state) (Result, error) {
@@ -330,6 +333,9 @@ func (x *SetTicketRequester) apply(s *state) (Result, error) {
 		return Result{}, err
 	}
 
+	if x.RemoveEmail && (x.Email != "" || t.Parent != 0) {
+		return Result{}, refuseField(Invalid, FieldEmail)
+	}
 	if x.Accept {
 		return x.acceptProposal(s, t)
 	}
@@ -348,13 +354,13 @@ func (x *SetTicketRequester) apply(s *state) (Result, error) {
 	}
 
 	old := t.Email
-	result := s.setRequester(t, cmp.Or(x.Name, t.Name), cmp.Or(x.Email, t.Email))
-	if !sameAddress(old, t.Email) {
-		if chat := get[Chat](s, chatKey(t.Chat)); chat != nil {
-			s.withholdUnseen(chat)
-			put(s, chat)
-		}
+	email := cmp.Or(x.Email, old)
+	if x.RemoveEmail {
+		email = ""
 	}
+
+	result := s.setRequester(t, cmp.Or(x.Name, t.Name), email)
+	s.followTicketAddress(t, old)
 
 	ccCancelled := s.cancelRemovedCc(t, formerCc)
 	result = result.and(s.cancelMailTo(t, old))

@@ -285,7 +285,8 @@ func (s *state) emitMailState(t *Ticket, e *TicketEntry) Result {
 // acknowledge requests an automatic acknowledgement, subject to the rate limits on automatic email.
 func (s *state) acknowledge(t *Ticket, to string, hourly, daily int) {
 	turnedOff := !t.Verified && loadOr(s.tx, &Department{ID: t.Department}).NoUnverifiedAck
-	if t.Acked || to == "" || turnedOff || !s.allowAutomaticMail(to, hourly, daily) {
+	withheld := withholdsAutomaticMail(s.tx, get[Chat](s, chatKey(t.Chat)))
+	if t.Acked || to == "" || turnedOff || withheld || !s.allowAutomaticMail(to, hourly, daily) {
 		return
 	}
 	t.Acked = true

@@ -53,6 +53,10 @@ type OpenTicket struct {
 	Draft uint64 `since:"9"` // NewTicketDraft.Version of the form being sent, which must be current; 0 = none
 
 	Holding bool `since:"9"` // as ReplyOptions.Holding
+
+	// RemoveEmail removes the chat's address as SetContact does, so the patron is asked for another. It
+	// excludes Email and Answer.
+	RemoveEmail bool `since:"18"`
 }
 
 // FieldAnswer is the Error.Field for an invalid or missing OpenTicket.Answer.
@@ -280,6 +284,13 @@ func (x *OpenTicket) fromChat(s *state) (Result, error) {
 		return Result{}, err
 	}
 
+	switch {
+	case x.RemoveEmail && x.Email != "":
+		return Result{}, refuseField(Invalid, FieldEmail)
+	case x.RemoveEmail && x.Answer != "":
+		return Result{}, &Error{Code: NeedsEmail, Field: FieldEmail, Chat: chat.Number}
+	}
+
 	trainee := !Can(s.actor(), OpenTickets, AccessObject{})
 	if trainee {
 		if x, err = x.leftToDepartment(s); err != nil {
@@ -300,6 +311,10 @@ func (x *OpenTicket) fromChat(s *state) (Result, error) {
 	x.inheritPending(s) // x is a copy by now
 	previous := chat.Email
 	x.updateContact(s, chat)
+	if x.RemoveEmail {
+		s.removeEmail(chat)
+	}
+
 	t := ticketOf(s.tx, chat.Number)
 	result := Result{Chat: chat.Number}
 	switch {
@@ -317,6 +332,11 @@ func (x *OpenTicket) fromChat(s *state) (Result, error) {
 		s.promiseMail(chat, x.Answer != "")
 		if trainee {
 			s.reopenForTrainee(chat)
+		}
+
+		if chat.EmailRemoved() && patronAddress(s.tx, chat) == "" {
+			s.askContact(chat)
+			s.emitChat(chat, true, Event{Kind: ContactWanted, Staff: s.staffActor()})
 		}
 
 		s.endMissed(chat, s.staffActor())

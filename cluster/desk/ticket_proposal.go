@@ -70,7 +70,7 @@ func lastEntryAbout(src ReadTx, t *Ticket, what string) (n uint64) {
 // proposedAddress returns the address that is proposed for t, or "".
 func proposedAddress(src ReadTx, t *Ticket) string {
 	chat := load[Chat](src, chatKey(t.Chat))
-	if chat == nil || t.Masked() || sameAddress(t.Email, chat.Email) {
+	if chat == nil || chat.Email == "" || t.Masked() || sameAddress(t.Email, chat.Email) {
 		return ""
 	}
 	if lastEntryAbout(src, t, RequesterKept) <= lastEntryAbout(src, t, RequesterChanged) {
@@ -91,9 +91,11 @@ func emailsToResend(src ReadTx, t *Ticket) []*TicketEntry {
 	})
 }
 
-// repliesToResend is emailsToResend without the acknowledgements.
+// repliesToResend is emailsToResend without the acknowledgements and what is withheld.
 func repliesToResend(src ReadTx, t *Ticket) []*TicketEntry {
-	return slices.DeleteFunc(emailsToResend(src, t), func(e *TicketEntry) bool { return e.Purpose != MailAnswer })
+	return slices.DeleteFunc(emailsToResend(src, t), func(e *TicketEntry) bool {
+		return e.Purpose != MailAnswer || withholdsEntry(src, t, e)
+	})
 }
 
 // FieldProposal is the Error.Field if a proposal is not the one that the actor was shown.
@@ -113,6 +115,10 @@ func (x *SetTicketRequester) acceptProposal(s *state, root *Ticket) (Result, err
 	s.recordAudience(root)
 	s.setRequester(t, t.Name, x.Email)
 	s.recordOldAddress(t, old)
+	if chat := get[Chat](s, chatKey(t.Chat)); chat != nil && s.has(featureRemoveEmail) {
+		s.retireEmail(chat, old, t.Email)
+		put(s, chat)
+	}
 	if resends {
 		s.resendToRequester(t)
 	}

@@ -3,6 +3,7 @@
 package desk
 
 import (
+	"math"
 	"regexp"
 	"slices"
 	"strings"
@@ -23,7 +24,7 @@ type QuoteCaution string
 // The reasons.
 const (
 	QuoteDisabled     QuoteCaution = "disabled"     // the department does not quote
-	QuoteConfidential QuoteCaution = "confidential" // it comes from an urgent or unstored chat
+	QuoteConfidential QuoteCaution = "confidential" // see Reader.Confidential
 	QuoteForged       QuoteCaution = "forged"       // its sender may be forged
 	QuoteLookedUp     QuoteCaution = "looked-up"    // staff supplied the address, which may belong to another person with the same name
 	QuoteUnseen       QuoteCaution = "unseen"       // a recipient neither wrote nor received it
@@ -37,12 +38,14 @@ type Quote struct {
 	Text    string       // without URLs if the address is unverified
 	Readers []string     // the addresses that wrote or received it
 	Caution QuoteCaution // "" = it is quoted by default
+
+	FromChat bool // Text has the patron's chat messages, in order
 }
 
 // ProposeQuote returns the quote for the next reply to some participants of t, or nil if there is
 // nothing to quote. It does not follow merges.
 func (r Reader) ProposeQuote(t *Ticket, to []string) *Quote {
-	return proposeQuote(r.src, t, to, t.Entries+1)
+	return proposeQuote(r.src, t, &TicketEntry{N: t.Entries + 1, Seq: math.MaxUint64, Recipients: to})
 }
 
 // QuoteOf returns what the email for a reply in t quotes, or nil.
@@ -54,20 +57,25 @@ func (r Reader) QuoteOf(t *Ticket, reply *TicketEntry) *Quote {
 
 	// A choice applies to one ticket, not to the copies for the patrons of merged tickets.
 	if choice.Entry.Ticket == t.Number {
-		return newQuote(r.src, t, load[TicketEntry](r.src, entryKey(t.Number, choice.Entry.Entry)))
+		return newQuote(r.src, t, load[TicketEntry](r.src, entryKey(t.Number, choice.Entry.Entry)), reply)
 	}
-	if q := proposeQuote(r.src, t, reply.Recipients, reply.N); q != nil && q.Caution == "" {
+	if q := proposeQuote(r.src, t, reply); q != nil && q.Caution == "" {
 		return q
 	}
 	return nil
 }
 
-// proposeQuote picks the latest message before entry n that one of the recipients wrote and the
-// first one knows. Failing that, it picks the question.
-func proposeQuote(src ReadTx, t *Ticket, to []string, n uint64) *Quote {
-	earlier := Range{Prefix: string(t.key()), After: string(entryKey(t.Number, n)), Desc: true, Limit: maxPastEntries}
+// proposeQuote picks the latest message before a reply that one of its recipients wrote and the
+// first one knows. Failing that, it picks the question. Emailed chat messages answer the chat.
+func proposeQuote(src ReadTx, t *Ticket, reply *TicketEntry) *Quote {
+	to := reply.Recipients
+	earlier := Range{Prefix: string(t.key()), After: string(entryKey(t.Number, reply.N)), Desc: true, Limit: maxPastEntries}
 	for _, e := range scan[TicketEntry](src, earlier) {
-		q := newQuote(src, t, e)
+		if reply.Ref != 0 && e.Ref != reply.Ref {
+			continue
+		}
+
+		q := newQuote(src, t, e, reply)
 		if q == nil {
 			continue
 		}
@@ -86,14 +94,20 @@ func proposeQuote(src ReadTx, t *Ticket, to []string, n uint64) *Quote {
 	return nil
 }
 
-// newQuote returns nil unless e is a patron's message with text. Of a chat, only the question counts.
-func newQuote(src ReadTx, t *Ticket, e *TicketEntry) *Quote {
-	if e == nil || !e.needsAnswer() || (e.Ref != 0 && !e.IsQuestionOf(t.Chat)) {
+// newQuote returns nil unless e is a patron's message with text. An entry from the ticket's chat stands
+// for all that the patron wrote there before the reply, which may answer any of it.
+func newQuote(src ReadTx, t *Ticket, e, reply *TicketEntry) *Quote {
+	if e == nil || !e.needsAnswer() || (e.Ref != 0 && e.Ref != t.Chat) {
 		return nil
 	}
 
-	q := &Quote{Entry: EntryRef{e.Ticket, e.N}, At: e.At, Text: messageBody(src, e), Readers: e.readers()}
-	if q.Text == "" || q.Text == redactedMask || q.Text == erasedMask {
+	q := &Quote{Entry: EntryRef{e.Ticket, e.N}, At: e.At, Readers: e.readers(), FromChat: e.Ref != 0}
+	if q.FromChat {
+		q.Text = chatQuote(src, t, reply)
+	} else {
+		q.Text = messageBody(src, e)
+	}
+	if !isQuotable(q.Text) {
 		return nil
 	}
 
@@ -106,6 +120,48 @@ func newQuote(src ReadTx, t *Ticket, e *TicketEntry) *Quote {
 		q.Readers = []string{t.Email}
 	}
 	return q
+}
+
+func isQuotable(text string) bool { return text != "" && text != redactedMask && text != erasedMask }
+
+// chatQuote returns what the patron wrote in a ticket's chat before a reply, in order. Beyond MaxBody, it
+// omits the oldest messages.
+func chatQuote(src ReadTx, t *Ticket, reply *TicketEntry) string {
+	texts := slices.DeleteFunc(patronChatTexts(src, t, reply), func(text string) bool { return !isQuotable(text) })
+
+	// Below this level, redacting a later message would leave it in the stored email.
+	if len(texts) > 1 && !featureQuoteWholeChat.enabledAt(loadMeta(src).Level) {
+		return ""
+	}
+
+	size := 0
+	for i, text := range slices.Backward(texts) {
+		size += len(text) + 1
+		if size > MaxBody && i < len(texts)-1 {
+			return "[…]\n" + strings.Join(texts[i+1:], "\n")
+		}
+	}
+	return strings.Join(texts, "\n")
+}
+
+// patronChatTexts returns the patron's texts in a ticket's chat before a reply, without pre-chat answers. If
+// the chat is not stored as long as the ticket, it returns only the ticket's copies.
+func patronChatTexts(src ReadTx, t *Ticket, reply *TicketEntry) (texts []string) {
+	if question := loadOr(src, &TicketEntry{Ticket: t.Number, N: 1}); question.Ref != t.Chat || question.Text != "" {
+		for e := range each[TicketEntry](src, Range{Prefix: string(t.key())}) {
+			if e.N < reply.N && e.Ref == t.Chat && e.needsAnswer() {
+				texts = append(texts, messageBody(src, e))
+			}
+		}
+		return texts
+	}
+
+	for m := range each[ChatMessage](src, Range{Prefix: string(chatKey(t.Chat))}) {
+		if m.Seq < reply.Seq && m.From == FromPatron && m.Kind == TextMessage {
+			texts = append(texts, strings.TrimSpace(m.Body()))
+		}
+	}
+	return texts
 }
 
 // quotedLink matches what mail clients turn into links: URLs with a scheme, host names with "www" or
@@ -142,7 +198,7 @@ func quoteCaution(src ReadTx, t *Ticket, e *TicketEntry) QuoteCaution {
 		return QuoteMayRepeat
 	case loadOr(src, &Department{ID: t.Department}).NoQuote:
 		return QuoteDisabled
-	case isConfidential(src, t):
+	case isSensitive(src, load[Chat](src, chatKey(t.Chat))):
 		return QuoteConfidential
 	case e.Auth.suspect(), slices.Contains(e.Problems, ProblemPatronRepliedToForward):
 		return QuoteForged
@@ -152,13 +208,10 @@ func quoteCaution(src ReadTx, t *Ticket, e *TicketEntry) QuoteCaution {
 	return ""
 }
 
-// Confidential reports whether a ticket comes from an urgent or unstored chat. Its text leaves the
-// desk only if staff select it.
-func (r Reader) Confidential(t *Ticket) bool { return isConfidential(r.src, t) }
-
-func isConfidential(src ReadTx, t *Ticket) bool {
-	chat := load[Chat](src, chatKey(t.Chat))
-	return chat != nil && (chat.NoStore || load[UrgentChat](src, chat.key()) != nil)
+// Confidential reports whether a ticket comes from a chat that is not stored, or whose patron may be in
+// danger. Its text leaves the desk only if staff select it.
+func (r Reader) Confidential(t *Ticket) bool {
+	return isSensitive(r.src, load[Chat](r.src, chatKey(t.Chat)))
 }
 
 // readers lists the addresses that wrote or received a message. For an incoming one, the author is
@@ -185,19 +238,21 @@ func (e *TicketEntry) HasSenderOrRecipient(addr string) bool {
 	return containsAddress(e.readers(), addr)
 }
 
-// redactQuotes deletes the stored emails that may quote a chat's question, if a redaction changes it.
+// redactQuotes deletes the stored emails that may quote a patron's chat message, if a redaction changes it.
 func (s *state) redactQuotes(t *Ticket, message *ChatMessage, word mask.Phrase) {
-	question := get[ChatMessage](s, chatMessageKey(t.Chat, 1))
-	if question == nil {
-		return
-	}
+	for _, m := range find[ChatMessage](s, Range{Prefix: string(chatKey(t.Chat))}) {
+		if m.Number != 1 && (m.From != FromPatron || !s.has(featureQuoteWholeChat)) {
+			continue
+		}
 
-	changes := message != nil && message.Number == 1
-	if message == nil {
-		_, changes = s.redactText(question, question.Text, word)
-	}
-	if changes {
-		s.removeSentReplies(t.Number)
+		changes := message != nil && message.Number == m.Number
+		if message == nil {
+			_, changes = s.redactText(m, m.Text, word)
+		}
+		if changes {
+			s.removeSentReplies(t.Number)
+			return
+		}
 	}
 }
 

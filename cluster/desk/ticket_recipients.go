@@ -147,12 +147,17 @@ func (s *state) resendTo(t *Ticket, e *TicketEntry) []string {
 			t = &Ticket{}
 		}
 	}
-	return t.resendTo(e)
+	return t.resendTo(s.tx, e)
 }
 
 // resendTo returns the original recipients of one of t's own entries, with the requester's address
 // replaced if it has since been corrected. It omits removed Cc addresses, unless there are no others.
-func (t *Ticket) resendTo(e *TicketEntry) (out []string) {
+// There are none while the requester's address is removed.
+func (t *Ticket) resendTo(src ReadTx, e *TicketEntry) (out []string) {
+	if !e.Aside && lostAddress(src, t) {
+		return nil
+	}
+
 	to := e.Recipients
 	corrected := !e.Aside && (len(to) == 0 || !t.HasParticipant(to[0]))
 	if t.Email != "" && corrected {
@@ -174,5 +179,5 @@ func (r Reader) ResendRecipients(e *TicketEntry) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	return t.resendTo(e), nil
+	return t.resendTo(r.src, e), nil
 }

@@ -19,12 +19,13 @@ type earlierMail struct {
 // since anyone can type any address.
 const correctionsPerDay = 3
 
-// redirectTicket gives a ticket the address of a chat, and resends what went to the old address.
+// redirectTicket gives a ticket the address of a chat, and resends what went to the old address. If
+// the chat has none, it only stops those emails.
 func (s *state) redirectTicket(t *Ticket, chat *Chat) {
 	old := t.Email
 	s.setRequester(t, t.Name, chat.Email)
 	s.recordOldAddress(t, old)
-	if s.allowStaffMail(fmt.Sprintf("chat %d", chat.Number), correctionsPerDay) {
+	if t.Email != "" && s.allowStaffMail(fmt.Sprintf("chat %d", chat.Number), correctionsPerDay) {
 		s.resendToRequester(t)
 	}
 	s.moveTranscriptLink(chat, old, t.Email) // in the caller's copy, which it may store again
@@ -39,7 +40,7 @@ func (e *TicketEntry) followsRequester() bool {
 // resendToRequester sends a ticket's emails again after its address was corrected.
 func (s *state) resendToRequester(t *Ticket) {
 	for _, e := range find[TicketEntry](s, Range{Prefix: string(ticketKey(t.Number))}) {
-		if !e.followsRequester() {
+		if !e.followsRequester() || withholdsEntry(s.tx, t, e) {
 			continue
 		}
 		if e.Purpose == MailAck && !s.allowAutomaticMail(t.Email, formAcksPerDay, formAcksPerDay) {
@@ -142,7 +143,7 @@ func (r Reader) Redirection(number, entries uint64) (out Redirection) {
 		case e.N > entries && e.What == SentToOldAddress:
 			out.SentToOld = true
 			out.OldAddress = e.Text
-		case e.Purpose != MailAnswer || e.Mail == OutUndone || e.Aside || len(e.Recipients) == 0:
+		case e.Purpose != MailAnswer || e.Mail == OutUndone || e.Aside || len(e.Recipients) == 0 || withholdsEntry(r.src, t, e):
 		case sameAddress(e.Recipients[0], t.Email):
 			out.Redirected++
 		default:

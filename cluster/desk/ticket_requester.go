@@ -14,6 +14,8 @@ const (
 	RequesterCorrected = "requester-corrected" // through the ticket's chat
 	RequesterRenamed   = "requester-renamed"   // only the name changed
 	RequesterKept      = "requester-kept"      // the chat in Ref has a new address, which was not applied
+
+	RequesterRemovedInChat = "requester-removed-in-chat" // the chat in Ref lost its address, but the ticket did not
 )
 
 const (
@@ -35,7 +37,7 @@ func (s *state) recordRequester(t *Ticket, oldName, oldEmail string) {
 				what = RequesterCorrected
 			}
 		}
-		s.addSystemEntry(t, what, cmp.Or(oldEmail, noAddress)+addressArrow+t.Email, 0)
+		s.addSystemEntry(t, what, cmp.Or(oldEmail, noAddress)+addressArrow+cmp.Or(t.Email, noAddress), 0)
 	case oldName != t.Name:
 		s.addSystemEntry(t, RequesterRenamed, "", 0)
 	}
@@ -47,6 +49,12 @@ func (e *TicketEntry) requesterAddresses() []string {
 		return nil
 	}
 	return strings.Split(e.Text, addressArrow)
+}
+
+// RemovesAddress reports whether e records that staff removed the requester's address.
+func (e *TicketEntry) RemovesAddress() bool {
+	addresses := e.requesterAddresses()
+	return len(addresses) == 2 && addresses[1] == noAddress
 }
 
 // applyChatAddress gives a chat's ticket the chat's new address if the chat controls the ticket.

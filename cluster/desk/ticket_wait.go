@@ -189,6 +189,7 @@ func (s *state) endWaits(t *Ticket, e *TicketEntry, answers func(addr string) bo
 
 // restoreAnswer ends a reply's waits again, after it was resent or turned out to be delivered.
 func (s *state) restoreAnswer(e *TicketEntry) {
+	s.markAnswerChanged(e)
 	for _, w := range e.Ended {
 		if t := s.loadTicket(cmp.Or(w.Ticket, e.Ticket)); t != nil {
 			answered := func(o ReplyWait) bool { return o.Email == w.Email && o.Last < e.Seq }
@@ -211,6 +212,7 @@ func (s *state) replyFailed(t *Ticket, e *TicketEntry, missed []string) {
 	}
 
 	s.addReason(ReasonUndelivered, e)
+	s.markAnswerChanged(e)
 	s.resumeWaits(e, missed)
 	s.returnToStaff(t)
 }

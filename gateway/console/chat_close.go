@@ -62,9 +62,17 @@ func closeChat(cc *commandContext, inv invocation, target *taggable) Response {
 		response.Text = fmt.Sprintf("Chat %d is closed and tagged %s.", inv.chat, formatTags(found.tags))
 	}
 
-	switch chat, _ := cc.chat(inv.chat); {
+	chat, _ := cc.chat(inv.chat)
+	withheld := ""
+	if chat != nil {
+		withheld = get(cc, func(r desk.Reader) string { return withheldOnClose(r, chat) })
+	}
+
+	switch {
 	case chat == nil: // trainees cannot read missed chats
 		response.Text += " The patron hasn't had an answer, so it is listed for your colleagues to follow up."
+	case withheld != "":
+		response.Text += withheld
 	case get(cc, func(r desk.Reader) bool { return hasPendingTicket(r, inv.chat) }):
 		response.Text += " " + pendingTicketWarning
 		if chat.List() == desk.Missed {
@@ -84,7 +92,7 @@ func closeChat(cc *commandContext, inv invocation, target *taggable) Response {
 		response.Text += fmt.Sprintf(" This cancelled the transfer to %s.", inline(cc.publicName(before.Offer.To), 40))
 		response = response.withSteps(cc.step("Reopen the chat", "undo", inv.chat))
 	}
-	return response.withSteps(cc.typedEmailSteps(inv.chat)...)
+	return response.withSteps(cc.missingEmailSteps(inv.chat)...)
 }
 
 // askForTag extends a NeedsTag refusal with the tags to choose from.

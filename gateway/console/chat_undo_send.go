@@ -103,7 +103,7 @@ func (cc *commandContext) withRedirectNotice(a Response, chat uint64, address st
 		} else {
 			a.Text += " The ticket keeps its own address, which you can change there."
 		}
-		if to := get(cc, func(r desk.Reader) desk.ReplyAddress { return r.ReplyAddress(c) }); to.Ticket != 0 && to.Email != "" {
+		if to := cc.replyAddress(c); to.Ticket != 0 && to.Email != "" {
 			a.Text += " Until then, replies go to " + inline(to.Email, 254) + "."
 		}
 		return a

@@ -57,8 +57,8 @@ func TestOfflineNoticeReportsMessagesWithheldForDanger(t *testing.T) {
 		danger        bool
 		receipt, want string
 	}{
-		{true, "receives", emailed + " " + unseenNotEmailed},
-		{true, "sees", emailed + "\n"},
+		{true, "receives", repliesWithheld + " They have not seen the last one."},
+		{true, "sees", repliesWithheld + " If email is safe"},
 		{false, "receives", emailed + "\n"},
 	} {
 		sr := newScriptRunner(t)
@@ -67,4 +67,13 @@ func TestOfflineNoticeReportsMessagesWithheldForDanger(t *testing.T) {
 		sr.assertTalk("sally@1: Renewed.; Mia " + c.receipt + " 1; Mia goes 1")
 		sr.assertTalk("wait 100s", c.want)
 	}
+}
+
+func TestPreviousLevelPromisesOnlyWhatItDoes(t *testing.T) {
+	sr := newScriptRunnerAt(t, desk.Floor)
+	sr.assertTalk("Mia has mia@example.org; Mia asks reference: Renew?; sally: 1")
+	sr.s.mustDo(patronActor("Mia"), &desk.PostChatMessage{Chat: 1, ID: "more", Kind: desk.TextMessage, Text: "Help", Danger: true})
+
+	sr.assertTalk("sally@1: !email none", "only once all nodes are upgraded")
+	sr.assertTalk("Mia leaves 1", "Your reply will be emailed to mia@example.org.")
 }

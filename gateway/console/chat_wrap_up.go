@@ -103,5 +103,5 @@ func followUpChat(cc *commandContext, inv invocation, target *taggable) Response
 		create.Form = "ticket"
 		return response.withSteps(create)
 	}
-	return response.withSteps(cc.typedEmailSteps(inv.chat)...)
+	return response.withSteps(cc.missingEmailSteps(inv.chat)...)
 }

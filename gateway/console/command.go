@@ -167,6 +167,7 @@ type invocation struct {
 	answer      string // first reply to the patron, from the new-ticket form
 	checkAnswer bool   // ask first if answer seems incomplete or meant for colleagues
 	email       string // patron's email address, from the new-ticket form
+	noEmail     bool   // the address that the new-ticket form showed was deleted
 	subject     string // from the forward form
 	question    string // from the form that records a question
 	assignTo    desk.InitialAssignee

@@ -162,7 +162,7 @@ var patronCommands = []command{
 		topic:     topicPatrons,
 		args:      "EMAIL",
 		label:     "Add an email address",
-		help:      "adds the patron's email address",
+		help:      "sets the patron's email address, or removes it if you type none",
 		minRole:   desk.RoleTrainee,
 		needs:     mayAnnotate,
 		scope:     scopeChat,

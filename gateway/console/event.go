@@ -167,6 +167,7 @@ var eventTexts = map[desk.EventKind]func(eventView) string{
 	desk.ContactChanged: firstText(
 		textIf("$Patron in chat $chat has verified their email address, $email.",
 			eventView.inChat, eventView.hasEmail, hasValue(desk.AddressVerified)),
+		textIf("$staff has removed the email address of $patron in chat $chat.", eventView.byOther, hasValue(desk.AddressRemoved)),
 		textIf("The patron in chat $chat is $caller. $addresses", eventView.byOther, eventView.hasTwoAddresses),
 		textIf("The patron in chat $chat is $caller, $email (not verified).", eventView.byOther, eventView.hasEmail),
 		textIf("The patron in chat $chat is $caller.", eventView.byOther),
@@ -192,6 +193,7 @@ var eventTexts = map[desk.EventKind]func(eventView) string{
 			eventView.ownChat, eventView.replyReachedBrowser),
 		textWithHintIf("Your reply will be emailed in $seconds.", "\nUnsend it: !undo", eventView.ownChat),
 	),
+	desk.AnswerWithheld: answerWithheldText,
 	desk.PatronSilent: firstText(
 		textIf("$Patron has been idle for $seconds. The chat will close automatically if they don't reply.",
 			eventView.waitsForPatron, eventView.onPage),
@@ -280,6 +282,8 @@ var eventTexts = map[desk.EventKind]func(eventView) string{
 			eventView.patronReplied, eventView.unread),
 	),
 	desk.MailStateChanged: firstText(
+		textIf("Your chat messages in ticket $about were not emailed, because the patron may be in danger. If email is safe for them, resend them on the ticket’s page.",
+			eventView.ownMail, hasValue(string(desk.OutFailed)), eventView.mailWithheld, eventView.mailIsReply),
 		textIf("Your $message in ticket $about was stopped because an address changed. Check it on the ticket’s page before you resend.",
 			eventView.ownMail, hasValue(string(desk.OutFailed)), eventView.mailCancelled, eventView.mailIsReply),
 		textWithHintIf("Your $message in ticket $about could not be delivered.", "\nCheck the address: !who $ticket",

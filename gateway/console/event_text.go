@@ -75,11 +75,19 @@ func absenceText(r desk.Reader, chat *desk.Chat, chatName string) (text string, 
 		absent = fmt.Sprintf("%s has left %s.", who, chatName)
 	}
 
+	address := r.ReplyAddress(chat)
+	inDanger := (address.Email != "" || address.Ticket != 0) && r.WithholdsAutomaticMail(chat)
 	switch {
+	case inDanger && r.HasWithheldMessage(chat):
+		return absent + " " + repliesWithheld + " They have not seen the last one. " + HowToEmail(r, chat), false
+	case inDanger:
+		return absent + " " + repliesWithheld + " " + HowToEmail(r, chat), false
 	case r.WithholdsMail(chat) && !chat.Practice():
 		return absent + " This chat is not kept, so replies are not emailed. If they need an answer, create a ticket.", false
-	case r.ReplyAddress(chat).StopsChatReplies:
+	case address.StopsChatReplies:
 		return absent + " " + awaitsAddress, false
+	case to == "" && chat.EmailRemoved():
+		return absent + " Their email address was removed, so an answer reaches them only if they come back.", true
 	case to == "" && chat.Left():
 		return fmt.Sprintf("%s has left %s and gave no email address, so an answer reaches them only if they come back.", who, chatName), true
 	case to == "":

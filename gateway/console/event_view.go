@@ -261,10 +261,16 @@ func (v eventView) mailRetried() bool {
 	return err == nil && m.Ticket == v.e.Ticket && m.Tries > 1
 }
 
-// mailCancelled reports whether a change of address stopped the email of the event's entry.
+// mailCancelled reports whether the desk stopped the email of the event's entry.
 func (v eventView) mailCancelled() bool {
 	m, err := v.r.MailOut(v.e.Ref)
 	return err == nil && m.Ticket == v.e.Ticket && m.WasCancelled()
+}
+
+// mailWithheld reports whether the event's email was stopped because its patron may be in danger.
+func (v eventView) mailWithheld() bool {
+	m, err := v.r.MailOut(v.e.Ref)
+	return err == nil && m.Ticket == v.e.Ticket && m.WasWithheld()
 }
 
 // mailIsReply reports whether staff wrote the event's email.

@@ -3,6 +3,7 @@
 package console
 
 import (
+	"fmt"
 	"slices"
 
 	"refdesk/cluster/desk"
@@ -68,15 +69,24 @@ func (s *snapshot) missedRow(r desk.Reader, m triage.Missed) chatRow {
 	}
 
 	contact := "no email"
-	if m.Contact {
+	typed := r.TypedEmails(m.Chat)
+	switch {
+	case m.Emailed:
+		contact = fmt.Sprint("last messages emailed in ticket ", m.OwnTicket)
+	case m.Withheld:
+		contact = "last message not emailed, because the patron may be in danger"
+	case m.Contact:
 		contact = "left an email address"
-	} else if typed := triage.TypedEmails(r, m.Chat); len(typed) > 0 {
+	case len(typed) > 0:
 		contact = "mentioned " + wording.List(typed)
 	}
 
 	row := s.rowOf(m.Chat, status, contact)
 	row.danger = m.Danger
 	row.question = m.First
+	if m.Contact && len(typed) > 0 {
+		row.details = append(row.details, "also mentioned "+wording.List(typed))
+	}
 	if hasPendingTicket(r, m.Number) {
 		row.details = append(row.details, "was promised a ticket")
 	}
@@ -112,8 +122,15 @@ func (cc *commandContext) missedSteps(m triage.Missed) (steps []NextStep) {
 
 	const create = "Create a ticket"
 	switch typed := cc.typedEmails(m.Number); {
+	case m.Emailed && m.Chat.State != desk.Claimed:
+		steps = append(steps, cc.step("Mark it as answered", "dismiss", m.Number).withArgs("answered"), cc.openTicketStep(m.OwnTicket))
+		return append(steps, cc.typedEmailSteps(m.Number)...)
+	case m.OwnTicket != 0:
+		steps = append(steps, cc.openTicketStep(m.OwnTicket))
+		steps = append(steps, cc.typedEmailSteps(m.Number)...)
 	case m.Contact:
 		steps = append(steps, cc.step(create, "ticket", m.Number))
+		steps = append(steps, cc.typedEmailSteps(m.Number)...)
 	case len(typed) > 0:
 		steps = append(steps, cc.step(create, "ticket", m.Number).withArgs(typed[0]))
 	case m.Name != "" && cc.CanLookUp(cc.ctx, cc.in.Actor):

@@ -54,6 +54,9 @@ func setName(cc *commandContext, inv invocation) Response {
 func setEmail(cc *commandContext, inv invocation) Response {
 	address := cc.listedAddress(inv, strings.TrimPrefix(wording.OneLine(inv.args), "mailto:"))
 	address = strings.TrimRight(address, ".") // copied from the end of a sentence
+	if word := normalizeWord(address); word == "none" || word == "remove" {
+		return cc.removeEmail(inv)
+	}
 	if address == "" {
 		return cc.refusef(notChanged, "the patron's email address is missing.").
 			withSteps(cc.typedEmailSteps(inv.chat)...).
@@ -111,11 +114,11 @@ func (cc *commandContext) setContact(inv invocation, name, address string) Respo
 
 const unseenNotEmailed = "Your earlier messages that the patron has not seen are not emailed there."
 
-// withholdsUnseen is desk.Reader.WithholdsUnseen for the sender.
+// withholdsUnseen reports whether a chat has unseen messages that are not emailed.
 func (cc *commandContext) withholdsUnseen(number uint64) bool {
 	return get(cc, func(r desk.Reader) bool {
 		chat, err := r.Chat(number)
-		return err == nil && r.WithholdsUnseen(chat)
+		return err == nil && (r.WithholdsUnseen(chat) || r.HasWithheldMessage(chat))
 	})
 }
 
@@ -131,6 +134,8 @@ func setDetail(cc *commandContext, inv invocation) Response {
 		return cc.setContact(inv, value, "")
 	case field == "email" && value != "":
 		return cc.setContact(inv, "", value)
+	case field == "email" && staffField(cc.department(inv), field) == nil:
+		return cc.removeEmail(inv)
 	case inv.ticket != 0 && staffField(cc.department(inv), field) == nil:
 		return cc.setTicketField(inv, field, value)
 	}

@@ -2,26 +2,26 @@
 
 package console
 
-import (
-	"refdesk/cluster/desk"
-	"refdesk/gateway/ops/triage"
-)
+import "refdesk/cluster/desk"
 
 // TypedEmailHint tells the staff in a chat how to use the email addresses that its patron has typed. It
 // returns "" if there are none.
 func TypedEmailHint(r desk.Reader, chat *desk.Chat) string {
-	typed := triage.TypedEmails(r, chat)
+	typed := r.TypedEmails(chat)
 	if len(typed) == 0 {
 		return ""
 	}
 
+	text := "The patron typed an email address, which is not saved yet."
 	label := "Use it"
-	if hasPendingTicket(r, chat.Number) {
+	if current := r.ReplyAddress(chat).Email; current != "" {
+		text = "The patron typed another email address, which may not be their own. Replies go to " + inline(current, 254) + "."
+	} else if hasPendingTicket(r, chat.Number) {
 		label = "Create the promised ticket with it"
 	}
 
 	steps := mapSlice(typed, func(address string) NextStep { return NextStep{Label: label, Command: "!email " + address} })
-	return Response{Text: "The patron typed an email address, which is not saved yet.", Next: steps}.ForXMPP()
+	return Response{Text: text, Next: steps}.ForXMPP()
 }
 
 // typedEmails returns the addresses that a chat's patron has typed.
@@ -30,7 +30,7 @@ func (cc *commandContext) typedEmails(number uint64) []string {
 	if chat == nil {
 		return nil
 	}
-	return get(cc, func(r desk.Reader) []string { return triage.TypedEmails(r, chat) })
+	return get(cc, func(r desk.Reader) []string { return r.TypedEmails(chat) })
 }
 
 // typedEmailSteps returns a step for each address that a chat's patron has typed.
@@ -38,6 +38,14 @@ func (cc *commandContext) typedEmailSteps(chat uint64) []NextStep {
 	return mapSlice(cc.typedEmails(chat), func(address string) NextStep {
 		return cc.step("Use "+address, "email", chat).withArgs(address)
 	})
+}
+
+// missingEmailSteps is typedEmailSteps for a chat without an address. Replacing one is never the next step.
+func (cc *commandContext) missingEmailSteps(number uint64) []NextStep {
+	if chat, _ := cc.chat(number); chat == nil || chat.Email != "" {
+		return nil
+	}
+	return cc.typedEmailSteps(number)
 }
 
 // hasPendingTicket reports whether a chat's promised ticket still lacks an email address.

@@ -19,6 +19,10 @@ func AddressNotice(r desk.Reader, chat *desk.Chat) string {
 	}
 
 	notice := fmt.Sprintf("Replies in ticket %d go to %s.", to.Ticket, cmp.Or(inline(to.Email, 254), "another address"))
+	if to.Removed {
+		notice = fmt.Sprintf("Ticket %d has no email address.", to.Ticket)
+	}
+
 	given := addressWithStatus(chat.Email, chat.Verified)
 	switch {
 	case to.Proposed:
@@ -61,10 +65,15 @@ func (cc *commandContext) addressNotice(chat *desk.Chat) string {
 	return get(cc, func(r desk.Reader) string { return AddressNotice(r, chat) })
 }
 
+// replyAddress is desk.Reader.ReplyAddress for the sender.
+func (cc *commandContext) replyAddress(chat *desk.Chat) desk.ReplyAddress {
+	return get(cc, func(r desk.Reader) desk.ReplyAddress { return r.ReplyAddress(chat) })
+}
+
 // addressToTell returns the address that replies go to, for a message to a chat's patron. It returns ""
 // for one that was set on the ticket, since the guest may not be its owner.
 func (cc *commandContext) addressToTell(chat *desk.Chat) string {
-	to := get(cc, func(r desk.Reader) desk.ReplyAddress { return r.ReplyAddress(chat) })
+	to := cc.replyAddress(chat)
 	if to.SetOnTicket {
 		return ""
 	}

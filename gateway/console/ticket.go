@@ -11,7 +11,6 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/gateway/ops/audience"
 	"refdesk/gateway/ops/ticketops"
-	"refdesk/gateway/ops/triage"
 	"refdesk/gateway/wording"
 )
 
@@ -24,6 +23,9 @@ const (
 	varAssignTo = "whose"
 	varAnswer   = "answer"
 	varStatus   = "status"
+
+	// varShownAddress is a hidden field that tells an emptied address from one that the form never had.
+	varShownAddress = varShown + varAddress
 )
 
 const notCreated = "Not created"
@@ -69,7 +71,8 @@ func ticketFields(s *formView) []Field {
 			address.Label += " (" + hint + ")"
 		} else if s.chat.Email != "" {
 			address.Values = []string{s.chat.Email}
-		} else if typed := triage.TypedEmails(s.r, s.chat); len(typed) > 0 {
+		}
+		if typed := s.r.TypedEmails(s.chat); len(typed) > 0 {
 			// They may be someone else's, such as an employer's.
 			address.Label += " (mentioned in the chat: " + wording.List(typed) + ")"
 		}
@@ -190,6 +193,7 @@ func readTicketForm(inv *invocation, v formValues) string {
 	}
 
 	inv.email = wording.OneLine(v.first(varAddress))
+	inv.noEmail = inv.email == "" && v.first(varShownAddress) != ""
 	if inv.email != "" {
 		out = append(out, inv.email)
 	}
@@ -218,6 +222,14 @@ func createTicket(cc *commandContext, inv invocation) Response {
 		}
 		return a.withSteps(cc.exampleStep("Create one from a chat", "ticket", "NUMBER"),
 			cc.formStep("Create one without a chat", "ticket", 0, "DEPARTMENT EMAIL SUBJECT"))
+	}
+
+	x.RemoveEmail = inv.noEmail && inv.chat != 0 && x.Email == ""
+	if x.RemoveEmail && !get(cc, desk.Reader.CanRemoveEmail) {
+		refused := cc.refusef(notCreated, "%s.", wording.EmailNotRemovable)
+		refused.Unsent = inv.answer
+		refused.Field = varAddress
+		return refused
 	}
 
 	doubts := get(cc, func(r desk.Reader) audience.ConfirmationReasons {
@@ -300,6 +312,10 @@ func createTicket(cc *commandContext, inv invocation) Response {
 			cc.waitApplied(response.Reply)
 			response = cc.withRedirectNotice(response, inv.chat, x.Email, before)
 		}
+		if x.RemoveEmail {
+			cc.waitApplied(response.Reply)
+			response.Text += " The chat's email address is removed, and the patron is asked for another." + cc.keptAddressNotice(inv.chat)
+		}
 	default:
 		whose := ""
 		ticket, d := cc.ticket(number)
@@ -311,6 +327,10 @@ func createTicket(cc *commandContext, inv invocation) Response {
 		if ticket == nil {
 			response.Text = fmt.Sprintf("Chat %d is now ticket %d. %s will answer it.", inv.chat, number, cc.hiddenTicketOwner(x))
 		}
+	}
+
+	if number != 0 && inv.answer == "" {
+		response.Text += cc.noAcknowledgementNotice(inv.chat)
 	}
 
 	response.Text += addressTypoNotice(x.Email)

@@ -24,6 +24,9 @@ type TicketView struct {
 	People  []desk.Correspondent // shows which of To get separate emails; may be nil
 	LeftOut string               // see leftOutNotice
 
+	Typed    []string // see desk.Reader.TicketTypedEmails
+	Withheld bool     // see desk.Reader.TicketHasWithheldMessage
+
 	Proposals []desk.AddressProposal
 	Stopped   func(mail uint64) bool // see wording.WasMailCancelled; may be nil
 }
@@ -37,6 +40,8 @@ func (c *Console) ReadTicketView(r desk.Reader, me string, ticket *desk.Ticket) 
 		To:        r.DefaultReplyRecipients(ticket),
 		People:    r.Correspondents(ticket),
 		Proposals: r.AddressProposals(ticket),
+		Typed:     r.TicketTypedEmails(ticket),
+		Withheld:  r.TicketHasWithheldMessage(ticket),
 		Stopped:   func(mail uint64) bool { return wording.WasMailCancelled(r, mail) },
 	}
 
@@ -90,6 +95,9 @@ func (v TicketView) heading() (out []string) {
 		out = []string{v.title(), "Replies go to " + to + "." + warnings}
 	}
 
+	if v.Withheld {
+		out = append(out, wording.MessageWithheld+" If email is safe for them, send it in a reply.")
+	}
 	if v.wasLookedUp() {
 		out = append(out, "This patron was matched to a missed chat by name.")
 	}
@@ -152,6 +160,22 @@ func ticketTranscript(ticket *desk.Ticket, messages []*desk.ChatMessage, name fu
 	return strings.Join(append([]string{head}, transcript...), "\n")
 }
 
+// questionTranscript returns the transcript that stands in for a chat's opening question, which may be only
+// a greeting. It returns "" for other entries, and if the patron wrote nothing more.
+func questionTranscript(r desk.Reader, e *desk.TicketEntry) string {
+	ticket, err := r.UnmergedTicket(e.Ticket)
+	if err != nil || !e.IsQuestionOf(ticket.Chat) {
+		return ""
+	}
+
+	found, _ := r.TicketChatMessages(ticket.Number, 0) // the ticket was just read
+	messages := mapSlice(found, func(x desk.TicketChatMessage) *desk.ChatMessage { return x.Message })
+	if !slices.ContainsFunc(messages, func(m *desk.ChatMessage) bool { return m.From == desk.FromPatron && m.Number > 1 }) {
+		return ""
+	}
+	return indented(ticketTranscript(ticket, messages, PublicNames(r)))
+}
+
 // draftHint says what happens to text that is typed in the conversation.
 func (v TicketView) draftHint() string {
 	switch {
@@ -177,6 +201,10 @@ func (v TicketView) steps() (steps []NextStep) {
 	_, suggested := addressWarnings(v.Ticket)
 	for _, address := range suggested {
 		steps = append(steps, NextStep{Label: useAddressLabel, Command: "!email " + address})
+	}
+
+	for _, address := range v.Typed {
+		steps = append(steps, NextStep{Label: "If the address in the chat is theirs", Command: "!email " + address})
 	}
 
 	switch {

@@ -44,6 +44,10 @@ func resumeTicketForm(s *formView) []Field {
 			fields[i].Values = []string{value}
 		}
 	}
+
+	if to := s.r.ReplyAddress(s.chat); to.Ticket == 0 && to.Email != "" {
+		fields = append(fields, Field{Var: varShownAddress, Type: Hidden, Values: []string{to.Email}})
+	}
 	return fields
 }
 

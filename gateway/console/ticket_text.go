@@ -103,6 +103,9 @@ func EntryText(r desk.Reader, me string, e *desk.TicketEntry) string {
 	if e.What == desk.SentToOtherDepartment {
 		return r.OtherDepartmentText(e)
 	}
+	if transcript := questionTranscript(r, e); transcript != "" {
+		return transcript
+	}
 
 	if attached, err := r.AttachedFiles(e.Ticket, e.N); err == nil && len(attached) > 0 {
 		withFiles := *e
@@ -205,6 +208,8 @@ func entryText(e *desk.TicketEntry, me string, name func(account string) string)
 	switch {
 	case e.What == desk.SMSOptedOut:
 		return "The patron has opted out of texts."
+	case e.What == desk.RequesterRemovedInChat:
+		return wording.RequesterRemovedInChat(e.Ref)
 	case e.What == desk.RequesterKept:
 		return wording.RequesterKept(e.Ref)
 	case e.What == desk.ForwardIncludedEntry:

@@ -33,7 +33,7 @@ func PartialDelivery(rd desk.Reader, e *desk.TicketEntry) string {
 	return delayed
 }
 
-// WasMailCancelled reports whether a change of address stopped an outgoing email before it was sent.
+// WasMailCancelled reports whether the desk stopped an outgoing email before it was sent.
 func WasMailCancelled(rd desk.Reader, mail uint64) bool {
 	m, err := rd.MailOut(mail)
 	return err == nil && m.WasCancelled()

@@ -33,7 +33,7 @@ func IsKeptWhileAway(me string, e desk.Event) bool {
 		return e.To == me && e.Value == desk.HelpAnswered
 	case desk.ChatClosed, desk.WrapUpChanged, desk.EntryAdded:
 		return e.Staff != me
-	case desk.TicketLapsed:
+	case desk.TicketLapsed, desk.AnswerWithheld:
 		return true
 	}
 	return e.Chat == 0 || e.Ticket != 0
@@ -84,6 +84,8 @@ func (in *Inbox) trueOfChat(e desk.Event) bool {
 		return chat.ClosedAt == e.At
 	case desk.WrapUpChanged:
 		return string(chat.FollowUp) == e.Value
+	case desk.AnswerWithheld:
+		return in.r.HasWithheldMessage(chat) && e.Seq > chat.Settled && !in.wroteAfter(chat, e.Seq)
 	}
 	return true
 }

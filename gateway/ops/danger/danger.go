@@ -6,7 +6,7 @@
 //
 // It only matches phrases in the supported patron languages, so it misses hints and flags some
 // jokes. Its result must therefore drive suggestions, never actions. It may only hold back an
-// automatic email (desk.Chat.Danger).
+// automatic email or a quote (desk.Chat.Danger).
 package danger
 
 import (

@@ -26,7 +26,8 @@ type Conversation struct {
 	State      string            `json:"state"`
 	Subject    string            `json:"subject"` // for a chat, the start of the patron's first message
 	Name       string            `json:"name"`
-	OtherNames []string          `json:"other_names,omitempty"` // only in a person's export
+	OtherNames []string          `json:"other_names,omitempty"`      // only in a person's export
+	Danger     bool              `json:"may_be_in_danger,omitempty"` // desk.Chat.Danger; only in a person's export
 	Email      string            `json:"email"`
 	Phone      string            `json:"phone,omitempty"`
 	Channel    desk.Channel      `json:"-"`                // of a ticket, for the API

@@ -128,15 +128,17 @@ func personChat(email string) conversationReader {
 		if err != nil {
 			return nil, err
 		}
-		if !desk.SameAddress(c.Email, email) {
-			c.Name = ""
-			c.Email = ""
-			return c, nil
-		}
 
 		chat, err := rd.Chat(number)
 		if err != nil {
 			return nil, err
+		}
+		c.Danger = chat.Danger
+
+		if !desk.SameAddress(c.Email, email) {
+			c.Name = ""
+			c.Email = ""
+			return c, nil
 		}
 		c.OtherNames = chat.OtherNames
 		return c, nil

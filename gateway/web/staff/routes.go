@@ -160,6 +160,7 @@ func (p *Pages) questionRoutes() []Route {
 		{post, "/missed/{chat}/ticket", operator, chat(t.OpenTicketOfMissed)},
 		{get, "/missed/{chat}/lookup", operator, chat(t.LookUpPage)},
 		{post, "/missed/{chat}/reach", operator, chat(t.ContactPatron)},
+		{post, "/missed/{chat}/answered", operator, chat(t.MarkMissedAnswered)},
 		{post, "/missed/{chat}/dismiss", operator, chat(t.DismissMissed)},
 
 		// Urgent chats

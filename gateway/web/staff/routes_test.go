@@ -107,6 +107,7 @@ var pageRights = []pageRight{
 	{route: "POST /missed/{chat}/ticket", least: operator, does: changes},
 	{route: "GET /missed/{chat}/lookup", least: operator, does: reads},
 	{route: "POST /missed/{chat}/reach", least: operator, does: changes},
+	{route: "POST /missed/{chat}/answered", least: operator, does: changes},
 	{route: "POST /missed/{chat}/dismiss", least: operator, does: changes},
 	{route: "GET /urgent", least: operator, does: nothing},
 	{route: "POST /urgent/contacts", least: admins, does: nothing},

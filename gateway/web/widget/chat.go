@@ -226,6 +226,8 @@ type chatStatus struct {
 
 	EmailReplaced bool `json:"email_replaced,omitempty"` // see addressReplaced
 
+	NoEmail bool `json:"no_email,omitempty"` // see desk.Reader.OwesNoEmail
+
 	PromiseReplied bool `json:"promise_replied,omitempty"` // staff have replied since they set Promised
 }
 
@@ -249,6 +251,9 @@ func (s *Service) getChat(w http.ResponseWriter, r *http.Request, p patron) erro
 	}
 	if err == nil {
 		v.EmailReplaced, err = s.addressReplaced(r.Context(), p.chat)
+	}
+	if err == nil {
+		v.NoEmail, err = s.owesNoEmail(r.Context(), p.chat)
 	}
 	if err != nil {
 		return err

@@ -56,18 +56,29 @@ func (s *Service) pendingAddress(ctx context.Context, number uint64) (string, er
 	})
 }
 
-// addressReplaced reports whether staff have set the address of a chat or its ticket, so that any address
-// that the patron entered is out of use.
+// addressReplaced reports whether staff have set or removed the address of a chat or its ticket, so that any
+// address that the patron entered is out of use.
 func (s *Service) addressReplaced(ctx context.Context, number uint64) (bool, error) {
 	return desk.Read(ctx, s.store, desk.NodeActor(s.cfg.Node), func(rd desk.Reader) (bool, error) {
 		chat, err := rd.Chat(number)
-		if err != nil || chat.Email == "" {
+		if err != nil {
 			return false, err
+		}
+		if chat.Email == "" {
+			return chat.EmailRemoved(), nil
 		}
 
 		reply := rd.ReplyAddress(chat)
 		changedOnTicket := reply.Ticket != 0 && !reply.Proposed
 		return !chat.EmailFromPatron || changedOnTicket, nil
+	})
+}
+
+// owesNoEmail is desk.Reader.OwesNoEmail for a chat's number.
+func (s *Service) owesNoEmail(ctx context.Context, number uint64) (bool, error) {
+	return desk.Read(ctx, s.store, desk.NodeActor(s.cfg.Node), func(rd desk.Reader) (bool, error) {
+		chat, err := rd.Chat(number)
+		return err == nil && rd.OwesNoEmail(chat), err
 	})
 }
 

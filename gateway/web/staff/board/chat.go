@@ -10,7 +10,6 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
 	"refdesk/gateway/console"
-	"refdesk/gateway/ops/triage"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
 )
@@ -180,7 +179,7 @@ func readChat(r desk.Reader, number uint64, who *session.Identity, now desk.Time
 	}
 
 	if state.Mine || state.Writable || chat.List() == desk.Missed {
-		state.TypedEmails = triage.TypedEmails(r, chat)
+		state.TypedEmails = r.TypedEmails(chat)
 	}
 
 	state.OfferTo = name(chat.Offer.To)

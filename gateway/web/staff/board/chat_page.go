@@ -44,6 +44,8 @@ type chatData struct {
 
 	AwaitsEmail bool // the user's messages are about to be emailed, and can be unsent
 
+	Withheld string // see wording.MessageWithheld; "" = no message is
+
 	Restorable bool // the chat was dismissed, and can return to Missed chats
 	undoable   bool // the last action can still be undone
 }
@@ -75,6 +77,9 @@ func (b *Board) ChatPage(w http.ResponseWriter, r *http.Request, who *session.Id
 			c.AwaitsEmail = c.Head.Mine && c.Head.Gone && c.Head.MailAt != 0 && !rd.ReplyAddress(chat).StopsChatReplies
 			c.undoable = b.Now() <= max(rd.UndoDeadline(chat), c.Head.MailAt)
 			c.Restorable = c.undoable && chat.Restorable() && who.Role >= desk.RoleOperator
+			if rd.HasWithheldMessage(chat) {
+				c.Withheld = wording.MessageWithheld + " " + console.HowToEmail(rd, chat)
+			}
 			if rd.CanSeeRating(chat) {
 				c.Score = chat.Score
 				c.Comment = chat.Comment

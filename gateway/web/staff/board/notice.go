@@ -91,6 +91,7 @@ var noticeTopics = map[desk.EventKind]string{
 	desk.WaitLapsed:     "wait",
 	desk.ChatRated:      "rating",
 	desk.AnswerHeld:     "pending-email",
+	desk.AnswerWithheld: "pending-email",
 	desk.ContactWanted:  "contact",
 	desk.ContactChanged: "contact",
 	desk.PatronGone:     "patron-presence",
@@ -104,7 +105,8 @@ var noticeTopics = map[desk.EventKind]string{
 // staysInBar reports whether an event is about a failure, an overdue answer or a call for help.
 func staysInBar(r desk.Reader, me string, e desk.Event) bool {
 	switch e.Kind {
-	case desk.MailAccountProblem, desk.BackupProblem, desk.TicketLapsed, desk.WakeMissed, desk.DepartmentUnstaffed, desk.AlertRaised:
+	case desk.MailAccountProblem, desk.BackupProblem, desk.TicketLapsed, desk.WakeMissed, desk.DepartmentUnstaffed, desk.AlertRaised,
+		desk.AnswerWithheld:
 		return true
 	case desk.MailStateChanged:
 		return e.Value != string(desk.OutDeferred)

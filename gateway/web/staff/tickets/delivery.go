@@ -79,7 +79,7 @@ func (p *Pages) deliveryText(rd desk.Reader, department string, state desk.MailS
 	return string(state)
 }
 
-// stoppedText describes an entry whose email a change of address has stopped. It returns "" for any other.
+// stoppedText describes an entry whose email the desk has stopped. It returns "" for any other.
 func stoppedText(rd desk.Reader, e *desk.TicketEntry) string {
 	if e.Mail == desk.OutFailed && wording.WasMailCancelled(rd, e.MailID) {
 		return "Stopped before sending"

@@ -28,19 +28,37 @@ type missedRow struct {
 	Owner   string   // who has claimed the chat or is assigned its ticket
 	NotKept string   // see wording.ChatDeletionNotice
 	Pending bool     // a ticket is waiting for the patron's email address
+
+	WithheldText string // see wording.MessageWithheld; "" = no message is
+
+	Tags        []string // the department's, for Answered; empty if it allows any
+	TagRequired bool
 }
 
 func (p *Pages) newMissedRow(rd desk.Reader, m triage.Missed, department string) missedRow {
 	row := missedRow{Missed: m, Where: department, When: p.MomentFor(rd, m.Department, m.Asked()), Took: wording.ShortDuration(m.Waited)}
 	if m.Ticket != nil {
 		row.Email = m.Ticket.Email
+		row.Typed = rd.TicketTypedEmails(m.Ticket)
+		if rd.TicketHasWithheldMessage(m.Ticket) {
+			row.WithheldText = wording.MessageWithheld
+		}
 		row.Owner = console.PublicNames(rd)(m.Ticket.Assignee)
 		return row
 	}
 
 	row.Email = rd.ReplyAddress(m.Chat).Email
-	row.NotKept = wording.ChatDeletionNotice(m.Chat, session.OrNil(rd.Department(m.Department)))
-	row.Typed = triage.TypedEmails(rd, m.Chat)
+	d := session.OrNil(rd.Department(m.Department))
+	row.NotKept = wording.ChatDeletionNotice(m.Chat, d)
+	row.Typed = rd.TypedEmails(m.Chat)
+	if m.Withheld {
+		row.WithheldText = wording.MessageWithheld + " " + console.HowToEmail(rd, m.Chat)
+	}
+	if d != nil {
+		row.Tags = d.Tags
+		row.TagRequired = !d.TagOptional && len(m.Chat.Tags) == 0
+	}
+
 	row.Pending = session.OrNil(rd.PendingTicket(m.Number)) != nil
 	if m.Chat.State == desk.Claimed {
 		row.Owner = console.PublicNames(rd)(m.Chat.Owner)
@@ -133,6 +151,29 @@ func (p *Pages) DismissMissed(w http.ResponseWriter, r *http.Request, who *sessi
 		return p.RedirectWithError(w, r, "/missed", a.ForWeb())
 	}
 	return p.RedirectWithSuccess(w, r, afterDismissal(n), a.ForWeb())
+}
+
+// MarkMissedAnswered handles POST /missed/{chat}/answered, for a chat whose last messages were emailed. It
+// adds the chosen tags, and dismisses the chat.
+func (p *Pages) MarkMissedAnswered(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
+	if tags := form.Field(r, "tags"); tags != "" {
+		a, err := p.RunCommand(r, who, console.Conversation{Chat: n}, "tag", map[string][]string{"tags": {tags}})
+		if err != nil {
+			return err
+		}
+		if a.Refused != nil || a.Failed {
+			return p.RedirectWithError(w, r, "/missed", a.ForWeb())
+		}
+	}
+
+	_, refused, err := p.submitOne(r, who, n, &desk.DismissChat{Chat: n, Why: "Marked as answered."})
+	if err != nil {
+		return err
+	}
+	if refused {
+		return p.RedirectWithError(w, r, "/missed", fmt.Sprintf("Chat %d is no longer under Missed chats.", n))
+	}
+	return p.RedirectWithSuccess(w, r, afterDismissal(n), fmt.Sprintf("Chat %d is marked as answered.", n))
 }
 
 // afterDismissal returns the URL of the missed list, with Undo for the chats.

@@ -16,6 +16,7 @@ import (
 type quoteView struct {
 	ID      string // TICKET-ENTRY
 	Preview string
+	Whole   bool   // Preview is several chat messages, of which any may be the question
 	Readers string // space-separated addresses to which it is quoted by default
 	Why     string // why it is not quoted by default; "" = it is
 	Checked bool
@@ -46,6 +47,10 @@ func readQuote(rd desk.Reader, t *ticketData) *quoteView {
 		Preview: wording.FirstWords(q.Text, previewRunes),
 		Why:     quoteCautions[q.Caution],
 		Checked: q.Caution == "",
+	}
+	if q.FromChat && strings.Contains(q.Text, "\n") {
+		first, _, _ := strings.Cut(q.Text, "\n")
+		view.Preview = wording.FirstWords(first, previewRunes) + " …"
 	}
 	if q.Caution == "" || q.Caution == desk.QuoteUnseen {
 		readers := q.Readers

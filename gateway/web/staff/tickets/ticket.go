@@ -57,6 +57,9 @@ type ticketData struct {
 	Unchecked      bool        // the patron's last email did not pass sender authentication
 	Keeper         string      // see absentOwnerName
 	Danger         bool        // see danger.FlagsTicket
+	Withheld       string      // see wording.MessageWithheld; "" = no message is
+	TypedEmails    []string    // see desk.Reader.TicketTypedEmails
+	CanRemoveEmail bool
 	Departments    []desk.DepartmentView
 	People         []assigneeOption
 	MorePeople     bool     // People is truncated, so the form also has a text field
@@ -322,6 +325,11 @@ func (p *Pages) readTicket(rd desk.Reader, r *http.Request, ticket *desk.Ticket,
 	}
 
 	t.Danger = danger.FlagsTicket(rd, ticket)
+	t.TypedEmails = rd.TicketTypedEmails(ticket)
+	t.CanRemoveEmail = rd.CanRemoveEmail()
+	if rd.TicketHasWithheldMessage(ticket) {
+		t.Withheld = wording.MessageWithheld
+	}
 
 	t.Unanswered = len(rd.ReplyWaits(ticket)) > 0
 	t.Seen = rd.Cursor().Seq
@@ -353,6 +361,7 @@ func (p *Pages) readEntries(rd desk.Reader, t *ticketData, entries []*desk.Ticke
 		if x.Resend {
 			var err error
 			x.ResendTo, err = rd.ResendRecipients(e)
+			x.Resend = len(x.ResendTo) > 0 // not while the address is removed
 			if err != nil {
 				return err
 			}
@@ -526,7 +535,13 @@ func (p *Pages) entryView(rd desk.Reader, t *ticketData, e *desk.TicketEntry) en
 
 // systemEntryText returns the description of a system entry.
 func systemEntryText(rd desk.Reader, e *desk.TicketEntry) string {
+	if e.RemovesAddress() {
+		return "The patron’s email address was removed."
+	}
+
 	switch e.What {
+	case desk.RequesterRemovedInChat:
+		return wording.RequesterRemovedInChat(e.Ref)
 	case desk.AssignedToStaff:
 		return "Assigned to " + session.StaffName(rd, e.Target) + "."
 	case "mail-failed":

@@ -243,6 +243,8 @@ func (p *Pages) SetRequester(w http.ResponseWriter, r *http.Request, who *sessio
 		Email:    form.Field(r, "email"),
 		AddCc:    ticketops.SplitAddresses(r.PostFormValue("cc")),
 		RemoveCc: r.PostForm["uncc"],
+
+		RemoveEmail: r.PostFormValue("shown-email") != "" && form.Field(r, "email") == "",
 	})
 	return p.finish(w, r, n, withCancelledMail("Patron details updated.", result), err)
 }

@@ -89,9 +89,9 @@ export class Chat {
   /** Says that the email address has changed, unless the result of the user's own command just did. */
   private reportAddress(h: Head): void {
     this.forgetResult("address");
-    if (!h.email || confirmsAddress(this.told.at(-1)?.answer ?? {}, h.email)) return;
+    if (confirmsAddress(this.told.at(-1)?.answer ?? {}, h.email)) return;
 
-    const text = `The email address is now ${h.email}${h.verified ? "" : " (not verified)"}.`;
+    const text = h.email ? `The email address is now ${h.email}${h.verified ? "" : " (not verified)"}.` : "The email address was removed.";
     this.told.push({ after: this.last, text, bad: false, steps: [], pinned: true, answer: { command: "address" }, claimed: h.claimed, announced: true });
   }
 
@@ -133,7 +133,7 @@ export class Chat {
     for (const t of this.told) t.steps = keepsUndoSend ? t.steps.filter(isUndoSend) : [];
     if (steps.some(isUndoSend)) this.undoSendUntil = Date.now() + undoSendMs;
 
-    if (this.head?.email && confirmsAddress(answer, this.head.email)) this.forgetResult("address");
+    if (this.head && confirmsAddress(answer, this.head.email)) this.forgetResult("address");
 
     const pinned = answer.command === "ticket" || answer.command === "email";
     this.told.push({ after: this.last, text, bad, steps, pinned, answer, claimed: this.head?.claimed ?? 0 });
@@ -157,5 +157,5 @@ function isUndoSend(step: Step): boolean {
 
 /** Reports whether a command has succeeded, and its result names the address. */
 function confirmsAddress(answer: Answer, email: string): boolean {
-  return Boolean(answer.seq && answer.text?.includes(` ${email}`));
+  return Boolean(answer.seq && (email ? answer.text?.includes(` ${email}`) : answer.command === "email"));
 }

@@ -101,7 +101,7 @@ export class Pane {
     $("held-edit").addEventListener("click", () => this.edit("reply"));
     $("held-drop").addEventListener("click", () => this.drop());
     this.answers = new Answers($<HTMLTextAreaElement>("pane-text"), (text) => this.composer.insert("reply", text), (text) => link.tell({ type: "used", text }), () => void this.run("urgent"));
-    this.patron = new Patron(link, (c: Chat, a: Answer): void => this.answered(c, a, (): boolean => false), (): void => this.home());
+    this.patron = new Patron(link, (c: Chat, a: Answer): void => this.answered(c, a, (): boolean => false), (): void => this.home(), (c: Chat): void => this.followPanelEmail(c));
     onAttention((): void => this.tellGot());
     $("pane-log").addEventListener(viewChanged, (): void => this.tellGot());
     const changed = (c: Chat) => {
@@ -288,7 +288,7 @@ export class Pane {
 
     let answer: Answer | null = null;
     if (typeof form === "string") c.say(form, true);
-    else if (docked) answer = c === this.chat ? await this.fillTicket(form, send, typed) : null;
+    else if (docked) answer = c === this.chat ? await this.fillTicket(c, form, send, typed) : null;
     else if (own) answer = await fill(own, send, {}, c.number);
     else if (warning) answer = await fill({ ...form, warnings: [...(form.warnings ?? []), warning] }, send, typed, c.number);
     else answer = await (hasDialog ? fill(form, send, typed, c.number) : send({}));
@@ -298,15 +298,29 @@ export class Pane {
     else this.draw();
   }
 
-  private fillTicket(form: Form, send: (values: Values) => Promise<Answer>, typed: Values): Promise<Answer | null> {
-    const answer = fill(form, send, typed, this.number, true);
+  private fillTicket(c: Chat, form: Form, send: (values: Values) => Promise<Answer>, typed: Values): Promise<Answer | null> {
+    const create = async (values: Values): Promise<Answer> => {
+      // The field follows the chat, so the address that it last showed may be newer than the form.
+      const shown: Values = c.head && !c.head.address_notice ? { "shown.address": [c.head.email] } : {};
+      const a: Answer = await send({ ...values, ...shown });
+      if (!a.failed && !a.refused) this.patron.dropUnsavedEmail(c);
+      return a;
+    };
+
+    const answer = fill(form, create, typed, c.number, true);
     this.syncTicketForm();
     return answer;
   }
 
+  /** Lets an edit in the Patron panel replace the address in the Create ticket form, even one that was typed there before. */
+  private followPanelEmail(c: Chat): void {
+    if (this.patron.unsavedEmail(c) !== undefined) delete c.filled.get("ticket")?.address;
+    this.syncTicketForm();
+  }
+
   private syncTicketForm(): void {
     if (!this.chat?.head) return;
-    syncAddress(this.chat.head.email, this.chat.filled.get("ticket"));
+    syncAddress(this.chat.head, this.patron.unsavedEmail(this.chat), this.chat.filled.get("ticket"));
     offerAddresses(this.chat.head.typed_emails ?? []);
   }
 

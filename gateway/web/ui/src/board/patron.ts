@@ -63,6 +63,7 @@ export class Patron {
     private readonly link: BoardConnection,
     private readonly report: (c: Chat, a: Answer) => void, // shows an answer among the chat's lines
     closed: () => void, // the user has closed the panel
+    private readonly emailEdited: (c: Chat) => void, // see unsavedEmail
   ) {
     const close = (): void => {
       this.toggle(false);
@@ -106,6 +107,23 @@ export class Patron {
     void this.read("");
   }
 
+  /** Returns the email address that was typed for a chat and not saved, which is "" if the field was emptied. */
+  unsavedEmail(c: Chat): string | undefined {
+    return this.typedIn(c).email?.trim();
+  }
+
+  /** Discards that address, because another form has decided on one. */
+  dropUnsavedEmail(c: Chat): void {
+    const { email, ...rest } = this.typedIn(c);
+    if (email === undefined) return;
+
+    this.keep(c, rest);
+    if (c !== this.chat || Object.keys(rest).length > 0) return;
+    this.edit(false);
+    this.say(c, "");
+    void this.read("");
+  }
+
   /** Switches between the patron's details and the form that edits them. */
   private edit(on: boolean): void {
     const hadFocus = $("patron-form").contains(document.activeElement);
@@ -146,10 +164,12 @@ export class Patron {
   }
 
   private keep(c: Chat, typed: Typed): void {
+    const emailEdited: boolean = typed.email !== this.typedIn(c).email;
     const some = fields.some((f) => typed[f] !== undefined);
     this.typed = { ...(this.typed ?? unsaved()), [c.number]: some ? typed : undefined };
     kept.write("cards", JSON.stringify(this.typed));
     if (c === this.chat) $("patron-save").hidden = !some || !this.changeable;
+    if (emailEdited) this.emailEdited(c);
   }
 
   /** Puts a value into a field, where it isn't saved yet. */
@@ -177,7 +197,8 @@ export class Patron {
   private place(): void {
     if (this.beside) document.getElementById("board-side")?.prepend(this.box);
     else $("pane").append(this.box);
-    $(this.beside ? "patron-state" : "held").before(this.addressNotice, $("typed-emails")); // stays in view if the details are closed
+    $(this.beside ? "patron-state" : "held").before(this.addressNotice); // these stay in view if the details are closed
+    $(this.beside ? "patron-said" : "held").before($("typed-emails"));
     this.button.hidden = this.beside;
     this.toggle(this.beside && this.chat !== null);
   }
@@ -292,17 +313,17 @@ export class Patron {
     const saving = this.typedIn(c);
     const changes: [string, Values][] = [];
     if (name && name !== known.name) changes.push(["name", { text: [name] }]);
-    if (email && email !== known.email) changes.push(["email", { text: [email] }]);
+    if (email !== known.email) changes.push(["email", { text: [email || "none"] }]);
     if (card !== known.card) changes.push(known.card_field ? ["set", { name: [known.card_field], text: [card] }] : ["note", { text: ["Library card: " + card] }]);
     for (const [command, values] of changes) {
       const a = await this.link.ask({ type: "run", chat: c.number, command, values });
       if (a.refused) return this.say(c, a.text ?? "That could not be saved.");
-      if (command === "email" && (c.head?.ticket || c.head?.team_ticket || a.steps?.length)) {
+      if (command === "email" && (!email || c.head?.ticket || c.head?.team_ticket || a.steps?.length)) {
         this.report(c, a); // it says what happens to earlier replies
         if (c === this.chat && !this.beside && a.steps?.length) this.toggle(false);
       }
     }
-    Object.assign(known, { name: name || known.name, email: email || known.email, card });
+    Object.assign(known, { name: name || known.name, email, card });
     const since = Object.entries(this.typedIn(c)).filter(([f, value]) => value !== saving[f as Field]);
     if (c === this.chat) this.edit(since.length > 0);
     this.keep(c, Object.fromEntries(since));

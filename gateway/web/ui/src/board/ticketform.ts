@@ -4,7 +4,7 @@
 
 import { $, button, make } from "../shared/dom";
 import { TypedEmails } from "./typedemails";
-import type { Values } from "./wire";
+import type { Head, Values } from "./wire";
 
 const offers = new WeakMap<HTMLInputElement, TypedEmails>();
 
@@ -15,25 +15,32 @@ export function ticketText(typed: Values = {}): string {
 
 /**
  * Keeps the open form from silently reversing a correction of the chat's email address. An untouched
- * field follows the chat. Below one that differs, the chat's address is offered.
+ * field follows the chat, or the unsaved address in the Patron panel. Below one that differs from the
+ * chat's, that address is offered.
  */
-export function syncAddress(email: string, typed: Values = {}): void {
+export function syncAddress(head: Head, unsaved: string | undefined, typed: Values = {}): void {
   const input = addressInput();
   if (!input) return;
 
+  const email: string = head.email;
   const changed = (input.dataset.chatEmail ?? email) !== email;
+  const edited: boolean = input.dataset.unsaved !== unsaved;
   input.dataset.chatEmail = email;
-  if (changed && !typed.address) input.value = email;
+  if (unsaved === undefined) delete input.dataset.unsaved;
+  else input.dataset.unsaved = unsaved;
+  if ((changed || edited) && !typed.address) input.value = unsaved ?? email;
 
+  // If the ticket has an address of its own, an empty field stands for that.
   const value = input.value.trim().toLowerCase();
-  const differs = email !== "" && value !== "" && value !== email.toLowerCase();
+  const differs = email !== "" && (value !== "" || !head.address_notice) && value !== email.toLowerCase();
+  const text: string = `This ${value ? "replaces" : "removes"} the chat’s address, ${email}. `;
   const shown = document.getElementById("replaced-address");
-  if (shown && differs && !changed) return;
+  if (differs && shown?.firstChild?.textContent === text) return;
   shown?.remove();
   if (!differs) return;
 
   const restore = button("quiet small", "Keep that address", (): void => enter(input, email));
-  const notice = make("p", "remark warn", `This replaces the chat’s address, ${email}. `);
+  const notice = make("p", "remark warn", text);
   notice.id = "replaced-address";
   notice.role = "status";
   notice.append(restore);

@@ -50,6 +50,7 @@ export class ChatModel {
   ticketEmail = ""; // where the reply goes, perhaps abbreviated
   checkEmail = false; // staff seem to have mistyped it
   pendingEmail = ""; // the patron gave it, and staff have not approved it
+  noEmail: boolean = false; // no email is owed, although the patron gave an address
   contactWanted = false;
   messages: Message[] = [];
 
@@ -69,6 +70,7 @@ export class ChatModel {
     this.waitMinutes = Math.round((s.wait_seconds ?? 0) / 60);
     this.danger ||= s.danger ?? false;
     this.ticket = s.ticket ?? this.ticket;
+    this.noEmail = s.no_email ?? false;
     this.contactWanted = !!s.contact_until;
     this.promisedUntil = s.promise_replied ? "" : (s.promised_until ?? "");
     this.place = s.place ?? 0;

@@ -97,7 +97,7 @@ export function nextStep(m: ChatModel, c: Course, writable: boolean): Key | "" {
   if (c.confirmingEnd && !c.left) return "end.ask";
   if (m.stillThereUntil && phase === "talking") return "still";
   if (m.contactWanted && !given && !c.left) return "contact.wanted";
-  if (m.ticket) return "ticket";
+  if (m.ticket && !m.noEmail) return "ticket";
   if (c.left) return given ? "mailed" : c.leftUnanswered ? "left.mail" : "";
   if (timedOut(m)) return given ? "contact.at" : writable ? "closed.continue" : "left.mail";
   if (phase === "closed" && writable) return "closed.writable";

@@ -86,6 +86,7 @@ export class ChatView {
   private typingTimer = 0;
   private typingAnnouncedAt = 0;
   private renderTimer = 0;
+  private promiseChecked: boolean = false; // the desk was asked whether it owes an email to the patron's address
   private correcting = false; // the patron is changing the ticket's address
   private addressTimer = 0;
   private statusTimer = 0;
@@ -495,6 +496,7 @@ export class ChatView {
     this.model.ticketEmail = s.ticket_email ?? "";
     this.model.checkEmail = s.check_email ?? false;
     this.model.pendingEmail = s.pending_email ?? "";
+    this.model.noEmail = s.no_email ?? false;
     this.address.applyStatus(s);
     this.render();
   }
@@ -662,7 +664,7 @@ export class ChatView {
 
   private update(): void {
     const { model: m, course: c } = this;
-    c.given = this.contactForm.given;
+    c.given = m.noEmail ? "" : this.contactForm.given;
     const phase = phaseOf(m, c);
     const over = phase !== "waiting" && phase !== "talking" && phase !== "reconnecting";
     if (over) {
@@ -692,7 +694,11 @@ export class ChatView {
     $("sound").hidden = over;
     // Whoever gave an address with their question isn't asked for one again when the chat is missed, even after a holding reply.
     const unanswered = (c.left ? c.leftUnanswered : phase === "missed") && !m.contactWanted;
-    const said = unanswered && !c.given ? { ...c, given: this.saved.opening.email ?? "" } : c;
+    const said = unanswered && !c.given && !m.noEmail ? { ...c, given: this.saved.opening.email ?? "" } : c;
+    if (said.given && !this.promiseChecked) {
+      this.promiseChecked = true;
+      void this.readAddress();
+    }
     const step = nextStep(m, said, until > 0);
     const wanted = (this.correcting && step === "ticket") || wantsAddress(m, said, this.contactForm.checking);
     const promisesEmail = step === "ticket" || step === "contact.at" || step === "mailed";

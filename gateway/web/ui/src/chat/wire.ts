@@ -108,6 +108,7 @@ export interface ChatStatus {
   check_email?: boolean;
   pending_email?: string;
   email_replaced?: boolean;
+  no_email?: boolean;
   contact_until?: string;
   promised_until?: string;
   promise_replied?: boolean;

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package node_test
+
+import (
+	"net/url"
+	"strings"
+	"testing"
+	"time"
+
+	"refdesk/cluster/desk"
+	"refdesk/cluster/lib/testenv"
+)
+
+func TestReplyInTicketTakesChatOffMissedList(t *testing.T) {
+	d := newChatMailDesk(t)
+	p := d.ask("mara@"+unknownDomain, "Tithes?")
+	p.greet("ana")
+	d.as("ana", &desk.OpenTicket{Chat: p.chat, Answer: "I will look."})
+	p.leave()
+	d.as("ana", &desk.EndShift{Chats: []desk.ChatHandover{{Chat: p.chat}}})
+
+	isListed := func() bool { return strings.Contains(d.staffPage("/missed", nil), `id="m-1"`) }
+	assertListed := func(want bool, after string) {
+		t.Helper()
+		if got := isListed(); got != want {
+			t.Fatalf("after %s, got listed = %t, want %t", after, got, want)
+		}
+	}
+	assertListed(true, "the shift")
+
+	d.as("ben", &desk.ReplyTicket{Ticket: 2, Text: "Still looking.", Holding: true})
+	assertListed(true, "a holding reply")
+	reply := d.as("ben", &desk.ReplyTicket{Ticket: 2, Text: "In the Quenby room.", State: desk.TicketClosed})
+	assertListed(false, "a reply")
+	d.as("ben", &desk.UndoReply{Ticket: 2, Entry: reply.Entry})
+	assertListed(true, "Undo send")
+
+	d.typeInClient("t2", "In the annexe.", "Draft")
+	d.typeInClient("t2", "!send", "Sending")
+	assertListed(false, "a reply from an XMPP client")
+	d.advance(2 * time.Minute)
+	testenv.Eventually(t, "the bounce puts the chat back", isListed)
+}
+
+func TestMissedListSaysThatMessagesWereEmailed(t *testing.T) {
+	d := newChatMailDesk(t)
+	p := d.ask(studentAddress, "Tithes?")
+	p.greet("ana")
+	p.leave()
+	d.as("ana", &desk.PostChatMessage{Chat: p.chat, Text: "In the Quenby room."})
+	d.advance(2 * time.Minute)
+	d.awaitReplies(studentAddress + " sent")
+	d.as("ana", &desk.EndShift{Chats: []desk.ChatHandover{{Chat: p.chat}}})
+
+	page := d.staffPage("/missed", nil)
+	d.assertShows(page, "last messages were emailed", "In the Quenby room.", `href="/tickets/2"`, ">Answered<")
+	d.assertOmits(page, "still waiting", "waited 0", "/missed/1/ticket")
+	d.assertOmits(d.typeInClient("desk", "!missed", "emailed in ticket 2", "!dismiss 1 answered"), "Create a ticket")
+
+	d.staffPage("/missed/1/answered", url.Values{"tags": {"maps"}})
+	d.assertShows(d.staffPage("/missed", nil), "No missed chats.")
+	if chat := p.storedChat(); chat.State != desk.Closed || len(chat.Tags) != 1 {
+		t.Errorf("got a chat that is %s with tags %v, want it closed and tagged", chat.State, chat.Tags)
+	}
+
+	d.staffPage("/missed/restore", url.Values{"chats": {"1"}})
+	d.assertShows(d.staffPage("/missed", nil), "last messages were emailed")
+}
