@@ -184,3 +184,17 @@ func TestBrowserBackAppliesTimeLimits(t *testing.T) {
 		})
 	}
 }
+
+func TestBrowserBackForgetsEmbeddedFormsReceipt(t *testing.T) {
+	t.Parallel()
+	c := newCachingComputer(t)
+	c.site.pages["/ask"] = plainPage + `<div class="refdesk-inline"><iframe src="/form/digital?embed=1"></iframe></div>`
+	c.Navigate(c.site.url + "/ask")
+	c.until(`$("#choose")?.checkVisibility()`)
+	c.run(`$("#question").value = "Books on divorce?", $("#email").value = "mia@patron.example", $("#form").requestSubmit()`)
+	c.until(`$("#sent-reply")?.textContent.includes("mia@")`)
+
+	c.Navigate(c.site.url + "/plain")
+	c.goBack("/ask")
+	c.until(`$("#form")?.checkVisibility() && ` + noTrace)
+}
