@@ -186,6 +186,7 @@ func addImports(l *stafftest.Library) {
 // TestLooks checks staff pages for axe violations, overflow, layout shifts and small targets. Only a
 // thorough run repeats axe in the wider viewports. REFDESK_SHOTS=DIR saves screenshots.
 func TestLooks(t *testing.T) {
+	t.Parallel()
 	axe := webtest.Axe(t)
 	l, invitation := furnished(t)
 	for account, groups := range map[string][][]string{

@@ -42,6 +42,7 @@ type engineTab struct {
 func inBothEngines(t *testing.T, account string, test func(b engineTab)) {
 	for _, name := range []string{"Chromium", "WebKit"} {
 		t.Run(name, func(t *testing.T) {
+			t.Parallel()
 			b := engineTab{t: t, live: stafftest.NewLive(t)}
 			if name == "WebKit" {
 				b.engine = webtest.StartWebKit(t)
@@ -88,6 +89,7 @@ func (b engineTab) check(state string) {
 }
 
 func TestBrowserChatsWithinReach(t *testing.T) {
+	t.Parallel()
 	inBothEngines(t, "ana", func(b engineTab) {
 		n := b.live.OpenChat("p1", "Priya Shah", "Do you have old maps of the harbour?")
 		b.live.Do("ana", &desk.ClaimChat{Chat: n})
@@ -114,6 +116,7 @@ func TestBrowserChatsWithinReach(t *testing.T) {
 }
 
 func TestBrowserTicketWithinReach(t *testing.T) {
+	t.Parallel()
 	inBothEngines(t, "ana", func(b engineTab) {
 		for _, name := range []string{"course", "campus", "referral", "level"} { // they push Edit patron down
 			b.live.DoAsAdmin(&desk.SetCustomField{Department: "reference", Field: desk.CustomField{Name: name}})
@@ -138,6 +141,7 @@ func TestBrowserTicketWithinReach(t *testing.T) {
 
 // The text of a select's option must not widen the page, as it can in WebKit.
 func TestBrowserLongOptionsWithinReach(t *testing.T) {
+	t.Parallel()
 	inBothEngines(t, "lena", func(b engineTab) {
 		name := "Special Collections, University Archives and Records Management"
 		b.live.DoAsAdmin(&desk.SetDepartment{Department: desk.Department{ID: "reference", Name: name, Default: true}})

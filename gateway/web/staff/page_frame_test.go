@@ -13,6 +13,7 @@ import (
 )
 
 func TestBrowserAccountTabs(t *testing.T) {
+	t.Parallel()
 	s := stafftest.NewScreen(t, stafftest.NewLive(t))
 	s.SignIn("ana")
 	const shown = `all("[data-section]:not([hidden])").map((e) => e.dataset.section).join()`
@@ -26,6 +27,7 @@ func TestBrowserAccountTabs(t *testing.T) {
 }
 
 func TestBrowserEndShiftNeedsAShift(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	s := stafftest.NewScreen(t, v)
 	s.SignIn("ana")
@@ -37,6 +39,7 @@ func TestBrowserEndShiftNeedsAShift(t *testing.T) {
 }
 
 func TestBrowserSubpageFrame(t *testing.T) {
+	t.Parallel()
 	s := stafftest.NewScreen(t, stafftest.NewLive(t))
 	s.SignIn("rosa")
 	s.Resize(1280, 500)
@@ -51,6 +54,7 @@ func TestBrowserSubpageFrame(t *testing.T) {
 }
 
 func TestBrowserFrameOnLaptop(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, func(c *session.Config, _ *staff.Deps) { c.Demo = true })
 	for _, account := range []string{"lena", "rosa"} {
 		s := stafftest.NewScreen(t, v)

@@ -11,6 +11,7 @@ import (
 )
 
 func TestBrowserAnnouncesFormResults(t *testing.T) {
+	t.Parallel()
 	s := stafftest.NewScreen(t, stafftest.NewLive(t))
 	s.SignIn("ana")
 

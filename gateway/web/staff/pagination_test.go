@@ -200,6 +200,7 @@ func TestLongListsArePaginated(t *testing.T) {
 
 // Paginated lists pass the layout and accessibility checks.
 func TestBrowserLongLists(t *testing.T) {
+	t.Parallel()
 	if !webtest.Thorough() {
 		t.Skip("takes long: make proof")
 	}

@@ -74,6 +74,7 @@ func pickTag(h *stafftest.User, letters, tag string) {
 
 // A whole shift can be worked by mouse or by keyboard, without typing a command.
 func TestBrowserGuide(t *testing.T) {
+	t.Parallel()
 	for _, keys := range []bool{false, true} {
 		t.Run(map[bool]string{false: "mouse", true: "keyboard"}[keys], func(t *testing.T) {
 			t.Parallel()

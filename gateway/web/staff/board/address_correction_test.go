@@ -35,6 +35,7 @@ func TestTraineeIsToldThatTicketKeepsAddress(t *testing.T) {
 }
 
 func TestBrowserCorrectAddressAndUndoSend(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	ticket := emailReplyToTypo(v.Library, "ana")
 

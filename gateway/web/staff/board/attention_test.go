@@ -23,6 +23,7 @@ func returnToWindow(s *stafftest.Screen) {
 }
 
 func TestBrowserAlertsInUnfocusedWindow(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, chats := startShift(t, v, "Mia")
 	v.PostAsPatron("mine0", chats[0], "l2", "It is a map.")
@@ -47,6 +48,7 @@ func scrollUp(s *stafftest.Screen, log string) {
 }
 
 func TestBrowserMessageOutOfSightIsUnread(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, chats := startShift(t, v, "Mia")
 	v.PostAsPatron("mine0", chats[0], "long", strings.Repeat("Shelf\n", 60))
@@ -68,6 +70,7 @@ func TestBrowserMessageOutOfSightIsUnread(t *testing.T) {
 }
 
 func TestBrowserTeamMessageOutOfSightIsUnread(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, _ := startShift(t, v)
 	v.Do("ana", &desk.PostRoomMessage{Department: "reference", Body: strings.Repeat("Shelf\n", 60)})
@@ -82,6 +85,7 @@ func TestBrowserTeamMessageOutOfSightIsUnread(t *testing.T) {
 }
 
 func TestBrowserAlertsForColleagues(t *testing.T) {
+	t.Parallel()
 	for name, send := range map[string][]string{
 		"direct message":  {"/team?with=ana", "Tea?"},
 		"mention in room": {"/team?room=reference", "@ana tea?"},
@@ -109,6 +113,7 @@ func TestBrowserAlertsForColleagues(t *testing.T) {
 }
 
 func TestBrowserOtherTabAlertsOnlyForUnseenMessages(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	board, chats := startShift(t, v, "Mia", "Jo")
 	team := &stafftest.Screen{Browser: board.Tab(), T: t, Live: v}

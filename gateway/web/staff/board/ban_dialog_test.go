@@ -13,6 +13,7 @@ import (
 )
 
 func TestBrowserBanDialogOffersAddress(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	s, _ := startShift(t, v, "Mia")
 	s.Do(chromedp.EmulateViewport(1280, 595))

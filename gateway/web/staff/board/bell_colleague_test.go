@@ -117,6 +117,7 @@ func TestBellTellsTargetsAssigneeOfUnmerge(t *testing.T) {
 }
 
 func TestBrowserBellFollowsUnmerge(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	takeTicket(v, "ana")
 	v.Do("ben", &desk.AssignTicket{Ticket: 2, To: "ben"})
@@ -220,6 +221,7 @@ func TestColleaguesActionsAreNewOnlyInBell(t *testing.T) {
 }
 
 func TestBrowserBellFollowsColleaguesActions(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	takeTicket(v, "ana")
 	s := stafftest.NewScreen(t, v)
@@ -257,6 +259,7 @@ func TestBellListsDepartmentsMergedAssignmentOnce(t *testing.T) {
 }
 
 func TestBrowserBellFollowsMergesAndReading(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s := stafftest.NewScreen(t, v)
 	s.SignIn("ana")

@@ -117,6 +117,7 @@ func TestUpgradeStartsNoticesAsRead(t *testing.T) {
 const storedText = `JSON.stringify([{ ...sessionStorage }, { ...localStorage }])`
 
 func TestBrowserBellIsFilledByServer(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	v.Do("lena", &desk.SendDirectMessage{To: "ana", Body: "Where is the key?"})
 	s, _ := startShift(t, v)
@@ -138,6 +139,7 @@ func TestBrowserBellIsFilledByServer(t *testing.T) {
 }
 
 func TestBrowserBellListsUnreadRowsFirst(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	ticket := v.OpenTicket("Atlas?", "mia@patron.example")
 	for i := range 8 {
@@ -165,6 +167,7 @@ func TestBrowserBellListsUnreadRowsFirst(t *testing.T) {
 }
 
 func TestBrowserSignOutDiscardsUnsentText(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, _ := startShift(t, v, "Mia")
 	s.Press("Half an answer")

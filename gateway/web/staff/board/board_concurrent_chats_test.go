@@ -35,6 +35,7 @@ func busyAnswer(question string) string {
 // An operator serves five patrons, two with the same name, by always opening the top chat. It must be
 // the longest waiting, and every reply must reach the right patron.
 func TestBrowserBusyHour(t *testing.T) {
+	t.Parallel()
 	for name, size := range map[string][2]int64{"1280 × 800": {1280, 800}, "zoom of 150 %": {853, 533}, "phone": {390, 844}} {
 		t.Run(name, func(t *testing.T) {
 			v := stafftest.NewLive(t, func(_ *session.Config, d *staff.Deps) { d.Board.SessionGrace = time.Hour })

@@ -145,6 +145,7 @@ func setLifecycle(s *stafftest.Screen, to cdpage.SetWebLifecycleStateState) {
 // A tab that was frozen until its session ended reconnects without a reload, keeps its draft and shows
 // the messages that it missed.
 func TestBrowserWakesUp(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, func(_ *session.Config, d *staff.Deps) { d.Board.AnswerWithin = 6 * time.Second })
 	n := v.OpenChat("p1", "Mia", "Hello?")
 	v.Do("ana", &desk.ClaimChat{Chat: n})

@@ -38,6 +38,7 @@ func startShift(t *testing.T, v *stafftest.Live, names ...string) (s *stafftest.
 // With four chats open and two ringing, each appears once, the controls do not move and the
 // conversation keeps most of the space.
 func TestBrowserChatIsListedOnce(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, _ := startShift(t, v, "Ruth Adeyemi", "Jonas", "Aisha", "Lee")
 	const places = `all("#list-mine li, #pane-text, #pane-do > *").map((e) => e.getBoundingClientRect().y).join()`
@@ -84,6 +85,7 @@ func TestBrowserChatIsListedOnce(t *testing.T) {
 
 // A click on Claim is ignored for 500 ms after another chat's row has moved under the pointer.
 func TestBrowserClickOnMovedRow(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	first := v.OpenChat("p1", "Mia", "Hello?")
 	second := v.OpenChat("p2", "Jo", "Hello?")
@@ -119,6 +121,7 @@ func TestBrowserClickOnMovedRow(t *testing.T) {
 
 // Access keys open the chat's dialogs and the colleagues panel.
 func TestBrowserChatShortcuts(t *testing.T) {
+	t.Parallel()
 	s, _ := startShift(t, stafftest.NewLive(t), "Mia")
 	h := &stafftest.User{Screen: s, Keyboard: true}
 	for key, title := range map[string]string{"k": "Create ticket", "g": "Add tags", "c": "Close chat"} {
@@ -144,6 +147,7 @@ func TestBrowserChatShortcuts(t *testing.T) {
 
 // Command dialogs show no typed-command syntax, such as !names or uppercase placeholders.
 func TestBrowserCommandDialogTexts(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	v.DoAsAdmin(&desk.SetCustomField{Department: "reference", Field: desk.CustomField{Name: "course"}})
 	s, _ := startShift(t, v, "Mia")
@@ -161,6 +165,7 @@ func TestBrowserCommandDialogTexts(t *testing.T) {
 
 // A late close event from the previous dialog does not clear the current one.
 func TestBrowserDialogIgnoresStaleCloseEvent(t *testing.T) {
+	t.Parallel()
 	s, _ := startShift(t, stafftest.NewLive(t), "Mia")
 	s.Run(`$("[data-command=transfer]").click()`)
 	s.WaitFor(`$("dialog[open] form")`)
@@ -174,6 +179,7 @@ func TestBrowserDialogIgnoresStaleCloseEvent(t *testing.T) {
 // The composer shows the internal note hint exactly when the server will store a note. After the
 // patron leaves, it shows their email address.
 func TestBrowserComposerShowsAudience(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	s, chats := startShift(t, v, "Mia")
 	for i, text := range []string{"!note she has two cards", "!N asks every week", ">>ask Ben", "Take note of the hours.", "It is >>here<<."} {
@@ -201,6 +207,7 @@ func TestBrowserComposerShowsAudience(t *testing.T) {
 
 // A call for help is shown in full on the Chats and Tickets pages, even while another chat rings.
 func TestBrowserCallForHelpBanner(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	v.DoAsAdmin(&desk.SetSetting{Setting: desk.Setting{Name: desk.UrgentContactsSetting, Value: "ana"}})
 	s, _ := startShift(t, v, "Mia")
@@ -227,6 +234,7 @@ func TestBrowserCallForHelpBanner(t *testing.T) {
 // Notifications separate colleagues' messages from system messages. A colleague's claim is only
 // announced to screen readers.
 func TestBrowserNotificationBell(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	v.OpenMissedChat("p0", "Nora", "Is it open?")
 	s, _ := startShift(t, v)
@@ -246,6 +254,7 @@ func TestBrowserNotificationBell(t *testing.T) {
 
 // A chat with signs of danger stays flagged and sorted first, even after later messages.
 func TestBrowserDangerComesFirst(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, chats := startShift(t, v, "Mia", "Tom")
 	v.PostAsPatron("mine1", chats[1], "l2", "I want to kill myself")
@@ -264,6 +273,7 @@ func TestBrowserDangerComesFirst(t *testing.T) {
 
 // Reply in chat opens the Chats page. The chat's own page has the live pane instead of its fallback composer.
 func TestBrowserOwnChatsPageIsLive(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	v.OpenMissedChat("p1", "Vera", "Is it open?")
 	s, _ := startShift(t, v, "Mia")

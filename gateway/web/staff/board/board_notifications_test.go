@@ -11,6 +11,7 @@ import (
 )
 
 func TestBrowserUnreadMessageOutlastsNotifications(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, _ := startShift(t, v)
 	v.Do("lena", &desk.SendDirectMessage{To: "ana", Body: "Where is the key?"})
@@ -28,6 +29,7 @@ func TestBrowserUnreadMessageOutlastsNotifications(t *testing.T) {
 }
 
 func TestBrowserAcceptedOfferDisappears(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	n := v.OpenChat("p1", "Mia", "Hello?")
 	v.Do("ben", &desk.ClaimChat{Chat: n})
@@ -40,6 +42,7 @@ func TestBrowserAcceptedOfferDisappears(t *testing.T) {
 }
 
 func TestBrowserStaysAwakeWhileOnline(t *testing.T) {
+	t.Parallel()
 	s := stafftest.NewScreen(t, stafftest.NewLive(t))
 	s.Inject(`window.AudioContext = class { state = "running"; constructor() { window.audio = this } async resume() { this.state = "running" } }`)
 	s.SignIn("ana")
@@ -58,6 +61,7 @@ func TestBrowserStaysAwakeWhileOnline(t *testing.T) {
 }
 
 func TestBrowserBellKeepsBulkAssignmentReachable(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, _ := startShift(t, v)
 	for i := range 50 {

@@ -49,6 +49,7 @@ const atEnd = `$("#pane-lines li:last-child") && $("#pane-lines li:last-child").
 // Outside the Chats page, the dock gives access to all five chats, counts unread ones and scrolls to
 // the newest message.
 func TestBrowserAllChatsInTheDock(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, func(_ *session.Config, d *staff.Deps) { d.Board.SessionGrace = time.Minute })
 	chats := busy(v)
 	s := stafftest.NewScreen(t, v)
@@ -97,6 +98,7 @@ func openChip(s *stafftest.Screen, n uint64) {
 // At 1366 × 768 and up to 200% zoom, the conversation is unobscured and fills at least half the
 // height.
 func TestBrowserZoom(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	n := busy(v)[0]
 	s := stafftest.NewScreen(t, v)
@@ -128,6 +130,7 @@ const inSight = `["#pane-text", "#pane-send"].every((q) => { const r = $(q).getB
 // On a phone, touch targets are at least 44 px, the composer stays above the keyboard, and Back
 // returns to the list. An open chat shows other unread chats and a lost connection.
 func TestBrowserOnAPhone(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, func(_ *session.Config, d *staff.Deps) { d.Board.SessionGrace = time.Minute })
 	chats := busy(v)
 	relay := testenv.NewRelay(t, v.Server.Listener.Addr().String())

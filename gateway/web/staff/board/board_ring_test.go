@@ -17,6 +17,7 @@ const phone = `window.Notification = Object.assign(function () { throw new TypeE
 // If the audio and notification APIs fail, a hidden page still shows new chats and messages, and the
 // test ring reports the failures.
 func TestBrowserRingsWithoutTheBrowsersHelp(t *testing.T) {
+	t.Parallel()
 	for name, audio := range map[string]string{
 		"sound is refused": `window.AudioContext = class { state = "suspended"; resume() { return Promise.reject(new Error("no sound")) } }`,
 		"sound breaks":     `window.AudioContext = class { state = "running"; createGain() { throw new Error("no device") } }`,
@@ -54,6 +55,7 @@ func TestBrowserRingsWithoutTheBrowsersHelp(t *testing.T) {
 // Clicking a notification moves focus away from the previous chat, so typing cannot reach the wrong
 // patron.
 func TestBrowserNotificationOpensItsChat(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	mia := v.OpenChat("p1", "Mia", "Where is the map room?")
 	jo := v.OpenChat("p2", "Jo", "Do you have a scanner?")

@@ -17,6 +17,7 @@ const recordAnnouncements = `window.spoken = "", new MutationObserver((changes) 
 }).observe(document.body, {subtree: true, childList: true})`
 
 func TestBrowserAnnouncements(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	v.DoAsAdmin(&desk.SetSetting{Setting: desk.Setting{Name: desk.UrgentContactsSetting, Value: "ana"}})
 	s, chats := startShift(t, v, "Mia", "Tom")
@@ -43,6 +44,7 @@ func TestBrowserAnnouncements(t *testing.T) {
 }
 
 func TestBrowserRingAt400PercentZoom(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, _ := startShift(t, v, "Mia")
 	s.Resize(320, 200)

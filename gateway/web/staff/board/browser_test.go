@@ -21,6 +21,7 @@ import (
 
 // A chat rings and is claimed, answered, tagged and closed in the browser, without an XMPP client.
 func TestBrowserBoardAlone(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	s := stafftest.NewScreen(t, v)
 	s.SignIn("ana")
@@ -84,6 +85,7 @@ func TestBrowserBoardAlone(t *testing.T) {
 
 // Arrow keys move through the chat lists, Enter opens a chat and Escape leaves it.
 func TestBrowserKeyboard(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	for i, name := range []string{"Mia", "Jo", "Kim"} {
 		v.OpenChat(fmt.Sprint("p", i), name, "Question of "+name)
@@ -114,6 +116,7 @@ func TestBrowserKeyboard(t *testing.T) {
 
 // Enter does not send during IME composition. A preference swaps the roles of Enter and Shift+Enter.
 func TestBrowserEnter(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	n := v.OpenChat("p1", "Yuki", "図書館は開いていますか")
 	v.Do("ana", &desk.ClaimChat{Chat: n})
@@ -146,6 +149,7 @@ func TestBrowserEnter(t *testing.T) {
 
 // The dock rings, counts unread messages and keeps drafts across pages other than Chats.
 func TestBrowserDock(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, func(_ *session.Config, d *staff.Deps) { d.Board.SessionGrace = time.Minute })
 	first := v.OpenChat("p1", "Mia", "Where is the map room?")
 	v.Do("ana", &desk.ClaimChat{Chat: first})
@@ -197,6 +201,7 @@ func TestBrowserDock(t *testing.T) {
 
 // Staff can message a colleague and open a reply by keyboard, and focus returns afterwards.
 func TestBrowserColleagues(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	s := stafftest.NewScreen(t, v)
 	s.SignIn("ana")
@@ -225,6 +230,7 @@ func TestBrowserColleagues(t *testing.T) {
 
 // Select all, bulk close and Undo work on the ticket list.
 func TestBrowserBulk(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	a := v.OpenTicket("Lost my card", "a@example.org")
 	b := v.OpenTicket("Scanner", "b@example.org")
@@ -251,6 +257,7 @@ func TestBrowserBulk(t *testing.T) {
 
 // Open chats and unsent messages survive a disconnection and a reload, without duplicates.
 func TestBrowserReconnects(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, func(_ *session.Config, d *staff.Deps) { d.Board.SessionGrace = time.Minute })
 	n := v.OpenChat("p1", "Mia", "Hello?")
 	v.Do("ana", &desk.ClaimChat{Chat: n})
@@ -351,6 +358,7 @@ var also = map[string]string{
 
 // The pages, menus and dialogs used during a shift pass the accessibility checks.
 func TestBrowserAccessible(t *testing.T) {
+	t.Parallel()
 	axe := webtest.Axe(t)
 	for _, width := range []int64{390, 1280} {
 		if width > 390 && !webtest.Thorough() {

@@ -37,6 +37,7 @@ func assertTypingReachesComposer(s *stafftest.Screen, after string) {
 // Focus returns to the composer when a dialog closes, but not when the focused row disappears or a
 // message arrives.
 func TestBrowserFocusGoesToTheField(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	n := v.OpenChat("p1", "Mia", "i dont want to live")
 	v.Do("ana", &desk.ClaimChat{Chat: n})
@@ -68,6 +69,7 @@ func TestBrowserFocusGoesToTheField(t *testing.T) {
 // The composer works each time a patron reopens a closed chat, even if the chat already had the
 // closing tag.
 func TestBrowserTypingAfterAClose(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, chats := startShift(t, v, "Mia")
 	for i, tag := range []string{"REN", "REN", "PRI"} {
@@ -94,6 +96,7 @@ func TestBrowserTypingAfterAClose(t *testing.T) {
 // Text typed while a claim is pending does not go into the previously open chat. A message addressed
 // to a waiting patron is held.
 func TestBrowserClaimingLeavesTheOpenChat(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, chats := startShift(t, v, "Mia")
 	sam := v.OpenChat("p2", "Sam", "Can I talk to somebody?")
@@ -117,6 +120,7 @@ func TestBrowserClaimingLeavesTheOpenChat(t *testing.T) {
 
 // The Create ticket dialog stays open and keeps the reply if the email address is missing or invalid.
 func TestBrowserRefusedFormStaysOpen(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, chats := startShift(t, v, "Mia")
 	s.Choose("ticket")
@@ -155,6 +159,7 @@ func TestRefusedFormComesBack(t *testing.T) {
 // If the patron writes while the Close dialog is open, the chat stays open and the selected tag is
 // remembered.
 func TestBrowserMessageArrivesBehindDialog(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	s, chats := startShift(t, v, "Mia")
 	s.Say("On the second floor.")
@@ -187,6 +192,7 @@ func TestBrowserMessageArrivesBehindDialog(t *testing.T) {
 
 // Every message has a Remove button, and the list preview skips redacted messages.
 func TestBrowserRemoveMessage(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, chats := startShift(t, v, "Mia")
 	v.Do("ana", &desk.PostChatMessage{Chat: chats[0], Kind: desk.TextMessage, Text: "One moment."})
@@ -208,6 +214,7 @@ func TestBrowserRemoveMessage(t *testing.T) {
 }
 
 func TestBrowserTicketFormStaysWithItsChat(t *testing.T) {
+	t.Parallel()
 	s, _ := startShift(t, stafftest.NewLive(t, lastingSessions), "Mia", "Tom")
 	s.Choose("ticket")
 	s.Click("dialog[open] textarea")
@@ -226,6 +233,7 @@ func TestBrowserTicketFormStaysWithItsChat(t *testing.T) {
 }
 
 func TestBrowserEscapeAsksBeforeDiscardingQuestion(t *testing.T) {
+	t.Parallel()
 	s, _ := startShift(t, stafftest.NewLive(t, lastingSessions), "Mia")
 	s.Run(`window.confirm = () => ((window.asked = true), false)`)
 	s.Choose("ask")

@@ -71,6 +71,7 @@ func TestTranscriptEditsFields(t *testing.T) {
 // While a chat is open in the dock, its transcript page hides its forms. The custom fields must stay
 // visible, although they are a form too.
 func TestBrowserTranscriptOfOpenChatShowsFields(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	field := desk.CustomField{Name: "campus", Label: "Which campus?", Choices: []string{"Hill", "Town"}}
 	v.DoAsAdmin(&desk.SetCustomField{Department: "reference", PreChat: true, Field: field})

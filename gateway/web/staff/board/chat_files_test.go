@@ -44,6 +44,7 @@ func TestFileForm(t *testing.T) {
 // Files can be previewed and removed before sending, and stay with their chat. The patron's files are
 // shown too.
 func TestBrowserBoardFiles(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	n := v.OpenChat("p1", "Mia", "What is this mountain?")
 	s := stafftest.NewScreen(t, v)

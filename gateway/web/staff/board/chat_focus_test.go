@@ -21,6 +21,7 @@ import (
 // Navigation never focuses a docked chat, so stray typing cannot reach the patron. The access key does
 // focus it.
 func TestBrowserCursorStaysOutOfTheChat(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, func(_ *session.Config, d *staff.Deps) { d.Board.SessionGrace = time.Minute })
 	n := v.OpenChat("p1", "Mia", "Where is the map room?")
 	v.Do("ana", &desk.ClaimChat{Chat: n})
@@ -68,6 +69,7 @@ func TestBrowserCursorStaysOutOfTheChat(t *testing.T) {
 
 // The composer loses focus when the page enters the back/forward cache.
 func TestBrowserBackForwardCache(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	n := v.OpenChat("p1", "Mia", "Where is the map room?")
 	v.Do("ana", &desk.ClaimChat{Chat: n})
@@ -81,6 +83,7 @@ func TestBrowserBackForwardCache(t *testing.T) {
 
 // A slow claim does not switch chats if the operator has started typing in another one.
 func TestBrowserChatClaimedWhileTyping(t *testing.T) {
+	t.Parallel()
 	g := &gatedStore{name: "ClaimChat", came: make(chan struct{}, 1)}
 	v := stafftest.NewLive(t, func(_ *session.Config, d *staff.Deps) { g.Store = d.Store; d.Store = g })
 	mia := v.OpenChat("p1", "Mia", "Where is the map room?")
@@ -125,6 +128,7 @@ func TestBrowserChatClaimedWhileTyping(t *testing.T) {
 
 // A transfer does not steal focus. If the open chat disappears, further typing goes to no other chat.
 func TestBrowserChatChangesHands(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	first := v.OpenChat("p1", "Mia", "Where is the map room?")
 	second := v.OpenChat("p2", "Jo", "Somebody is following me.")
@@ -162,6 +166,7 @@ func TestBrowserChatChangesHands(t *testing.T) {
 // A file dropped on the ticket page is attached to the ticket. Only a drop on the docked chat goes to
 // that chat.
 func TestBrowserFileForTheTicket(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	n := v.OpenChat("p1", "Mia", "Where is the map room?")
 	v.Do("ana", &desk.ClaimChat{Chat: n})

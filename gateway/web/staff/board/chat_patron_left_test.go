@@ -69,6 +69,7 @@ func TestTicketShowsItsChat(t *testing.T) {
 // After the patron leaves, an operator unsends a reply and writes another. Only the second appears in
 // the ticket, along with the patron's response.
 func TestBrowserAnswerToAPatronWhoHasLeft(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	s := stafftest.NewScreen(t, v)
 	s.SignIn("ana")

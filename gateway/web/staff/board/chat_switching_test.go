@@ -31,6 +31,7 @@ func twoChats(t *testing.T, v *stafftest.Live) (s *stafftest.Screen, mia, leo ui
 
 // Editing or discarding a held message clears it on the server and on the user's other devices.
 func TestBrowserHeldTextEnds(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	s, mia, leo, open := twoChats(t, v)
 	other := stafftest.NewScreen(t, v)
@@ -60,6 +61,7 @@ func TestBrowserHeldTextEnds(t *testing.T) {
 }
 
 func TestBrowserKeepsEarlierHeldMessages(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	s, _, leo, open := twoChats(t, v)
 	open(leo)
@@ -83,6 +85,7 @@ func TestBrowserKeepsEarlierHeldMessages(t *testing.T) {
 // The patron panel never shows another chat's patron, even if loading fails, and keeps unsaved edits
 // with their chat.
 func TestBrowserCardStaysWithItsChat(t *testing.T) {
+	t.Parallel()
 	s, mia, leo, open := twoChats(t, stafftest.NewLive(t))
 	const card = `[$("#patron-name").value, $("#patron-email").value, $("#patron-card").value].join()`
 	open(mia)
@@ -106,6 +109,7 @@ func TestBrowserCardStaysWithItsChat(t *testing.T) {
 }
 
 func TestBrowserReplyBoxNamesPatronWhileTyping(t *testing.T) {
+	t.Parallel()
 	const label = `getComputedStyle($("#pane-form"), "::before").content`
 	s, mia, leo, open := twoChats(t, stafftest.NewLive(t))
 	open(mia)

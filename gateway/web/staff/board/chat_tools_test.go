@@ -19,6 +19,7 @@ import (
 
 // Choosing a suggested answer by mouse or keyboard fills the composer without sending it.
 func TestBrowserAnswers(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	n := v.OpenChat("p1", "Mia", "Can I renew this?")
 	v.Do("ana", &desk.ClaimChat{Chat: n})
@@ -61,6 +62,7 @@ func TestBrowserAnswers(t *testing.T) {
 
 // Tagging and closing a chat can each be undone from their confirmation.
 func TestBrowserUndo(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	n := v.OpenChat("p1", "Mia", "Can I renew this?")
 	v.Do("ana", &desk.ClaimChat{Chat: n})
@@ -102,6 +104,7 @@ func TestBrowserUndo(t *testing.T) {
 
 // After the patron leaves, the composer says where a reply will go, and Unsend cancels the email.
 func TestBrowserLeft(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	n := v.OpenChat("p1", "Gita", "Have you a map of Willowmere?")
 	v.Do("ana", &desk.ClaimChat{Chat: n})
@@ -133,6 +136,7 @@ func TestBrowserLeft(t *testing.T) {
 
 // When the session ends, the page says so and keeps the text being typed.
 func TestBrowserSignedOut(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	s := stafftest.NewScreen(t, v)
 	s.SignIn("ana")
@@ -145,6 +149,7 @@ func TestBrowserSignedOut(t *testing.T) {
 
 // The patron panel looks up a patron in the directory and saves their details to the chat.
 func TestBrowserPatron(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, stafftest.WithDirectory)
 	n := v.OpenChat("p1", "Mia", "Is my card blocked?")
 	v.Do("ana", &desk.ClaimChat{Chat: n})
@@ -191,6 +196,7 @@ func (c codes) SendCode(ctx context.Context, actor desk.Actor, number uint64) (d
 
 // Earlier questions appear only after the patron verifies their email address with a code.
 func TestBrowserPatronHistory(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, func(cfg *session.Config, d *staff.Deps) {
 		d.Console = console.New(d.Store, func() desk.Time { return desk.TimeOf(cfg.Now()) }, console.Options{Codes: codes{d.Store}})
 	})
@@ -217,6 +223,7 @@ func TestBrowserPatronHistory(t *testing.T) {
 
 // A reply to a colleague's question about a chat becomes an internal note in that chat.
 func TestBrowserHelp(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	n := v.OpenChat("p1", "Mia", "Where are the maps?")
 	v.Do("ana", &desk.ClaimChat{Chat: n})
@@ -245,6 +252,7 @@ func TestBrowserHelp(t *testing.T) {
 // A colleague's message is shown verbatim, even if it resembles a system message or a question about a
 // chat.
 func TestBrowserColleagueMessageIsNotTruncated(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	n := v.OpenChat("p1", "Mia", "How do I open the case?")
 	v.Do("ana", &desk.ClaimChat{Chat: n})

@@ -35,6 +35,7 @@ func TestChatPageOffersUnsendAfterAddressIsAdded(t *testing.T) {
 }
 
 func TestBrowserSavedAddressReportsWithheldMessages(t *testing.T) {
+	t.Parallel()
 	const notice = `.textContent.includes("has not seen are not emailed there")`
 	v := stafftest.NewLive(t, lastingSessions)
 	s, chats := startShift(t, v, "Mia")

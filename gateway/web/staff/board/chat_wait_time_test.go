@@ -15,6 +15,7 @@ import (
 
 // The chat list and the dock show each patron's wait, longest first. Opening a chat does not reset it.
 func TestBrowserWhoseTurn(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, func(_ *session.Config, d *staff.Deps) { d.Board.SessionGrace = time.Minute })
 	mia := v.OpenChat("p1", "Mia", "Where are the maps?")
 	v.AdvanceClock(time.Minute)
@@ -43,6 +44,7 @@ func TestBrowserWhoseTurn(t *testing.T) {
 // The operator is reminded before a promised wait ends, even in another chat. When it expires,
 // colleagues are asked to take over.
 func TestBrowserPromise(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, func(_ *session.Config, d *staff.Deps) { d.Board.SessionGrace = time.Minute })
 	mia := v.OpenChat("p1", "Mia", "Where are the maps?")
 	jo := v.OpenChat("p2", "Jo", "Do you have a scanner?")
@@ -84,6 +86,7 @@ func TestBrowserPromise(t *testing.T) {
 }
 
 func TestBrowserQuickWaitAndPreview(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	n := v.OpenChat("p1", "Mia", "Where are the maps?")
 	v.Do("ana", &desk.ClaimChat{Chat: n})
@@ -104,6 +107,7 @@ func TestBrowserQuickWaitAndPreview(t *testing.T) {
 // The reason for a transfer appears in the chat as an internal note. The test also checks that the
 // rota shows a holiday as closed.
 func TestBrowserTransferReason(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	n := v.OpenChat("p1", "Mia", "Where are the maps?")
 	v.Do("ana", &desk.ClaimChat{Chat: n})

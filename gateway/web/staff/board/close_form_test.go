@@ -13,6 +13,7 @@ import (
 )
 
 func TestBrowserCloseKeepsOfferedChatOpen(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, chats := startShift(t, v, "Mia")
 	v.Do("ana", &desk.PostChatMessage{Chat: chats[0], Text: "We have them on the second floor."})
@@ -72,6 +73,7 @@ func TestWithdrawnOfferReachesOtherDepartment(t *testing.T) {
 }
 
 func TestBrowserCloseShowsUnsentAndUnreadText(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, chats := startShift(t, v, "Mia")
 	s.Say("@ben which floor?")

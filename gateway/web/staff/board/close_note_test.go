@@ -71,6 +71,7 @@ func TestCloseWarnsOfAnswerInNote(t *testing.T) {
 }
 
 func TestBrowserAnsweredWarnsOfAnswerInNote(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, _ := startShift(t, v)
 	chat := playChat(v, "note question note leave")

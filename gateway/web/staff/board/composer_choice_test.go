@@ -19,6 +19,7 @@ const (
 func hintIs(text string) string { return fmt.Sprintf(`$("#pane-hint").textContent === %q`, text) }
 
 func TestBrowserAnswerAfterNoteIsNoticed(t *testing.T) {
+	t.Parallel()
 	c := openComposer(t, "ana")
 	c.Run(recordAnnouncements)
 	c.selectField(true)
@@ -46,6 +47,7 @@ func TestBrowserAnswerAfterNoteIsNoticed(t *testing.T) {
 }
 
 func TestBrowserChatRemembersItsField(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, mia, leo, open := twoChats(t, v)
 	v.Do("ana", &desk.PostChatMessage{Chat: mia, ID: "a1", Text: "Upstairs"})
@@ -84,6 +86,7 @@ func TestBrowserChatRemembersItsField(t *testing.T) {
 }
 
 func TestBrowserClaimOverridesRememberedNote(t *testing.T) {
+	t.Parallel()
 	c := openComposer(t, "")
 	c.selectField(true)
 	c.WaitFor(hintIs("")) // nobody's reply is awaited in particular
@@ -102,6 +105,7 @@ func TestBrowserClaimOverridesRememberedNote(t *testing.T) {
 }
 
 func TestBrowserMissedChatIsClaimedOnReply(t *testing.T) {
+	t.Parallel()
 	c := openComposer(t, "")
 	c.selectField(true)
 	c.v.Do("ana", &desk.ClaimChat{Chat: c.chat})
@@ -113,6 +117,7 @@ func TestBrowserMissedChatIsClaimedOnReply(t *testing.T) {
 }
 
 func TestBrowserOwnMessagesShowTheDesksTime(t *testing.T) {
+	t.Parallel()
 	c := openComposer(t, "ana")
 	c.Inject(`{ const now = Date.now; Date.now = () => now() + 600_000 }`)
 	c.reload()

@@ -117,6 +117,7 @@ func (c *composerScene) assertStored(wantReceived, wantNotes []string) {
 
 // Each event interrupts a text in each field. The text keeps the audience that its field named.
 func TestBrowserTextKeepsItsAudience(t *testing.T) {
+	t.Parallel()
 	events := []struct {
 		name    string
 		owner   string
@@ -185,6 +186,7 @@ func TestBrowserTextKeepsItsAudience(t *testing.T) {
 	for _, event := range events {
 		for field, note := range map[string]bool{"Reply": false, "Note": true} {
 			t.Run(event.name+"/"+field, func(t *testing.T) {
+				t.Parallel()
 				c := openComposer(t, event.owner)
 				if event.before != nil {
 					event.before(c)
@@ -229,6 +231,7 @@ func TestBrowserTextKeepsItsAudience(t *testing.T) {
 }
 
 func TestBrowserEverythingInNoteIsANote(t *testing.T) {
+	t.Parallel()
 	c := openComposer(t, "ana")
 	c.Run(recordAnnouncements)
 	c.Choose("note")
@@ -254,6 +257,7 @@ func TestBrowserEverythingInNoteIsANote(t *testing.T) {
 }
 
 func TestBrowserFilePastedIntoNoteIsRefused(t *testing.T) {
+	t.Parallel()
 	c := openComposer(t, "ana")
 	c.selectField(true)
 	c.Run(`$("#pane-note").dispatchEvent(new ClipboardEvent("paste", {clipboardData: ` + webtest.Files("card.txt", "29000") + `}))`)
@@ -263,6 +267,7 @@ func TestBrowserFilePastedIntoNoteIsRefused(t *testing.T) {
 }
 
 func TestBrowserSwitchingFieldsIsAnnounced(t *testing.T) {
+	t.Parallel()
 	c := openComposer(t, "ana")
 	c.WaitFor(replyFocused)
 	c.Run(recordAnnouncements)
@@ -274,6 +279,7 @@ func TestBrowserSwitchingFieldsIsAnnounced(t *testing.T) {
 }
 
 func TestBrowserRefusedNoteReturnsToNote(t *testing.T) {
+	t.Parallel()
 	c := openComposer(t, "ana")
 	c.selectField(true)
 	c.Run(fmt.Sprintf(`$("#pane-note").value = "x".repeat(%d)`, desk.MaxText+1))
@@ -285,6 +291,7 @@ func TestBrowserRefusedNoteReturnsToNote(t *testing.T) {
 }
 
 func TestBrowserHeldTextDoesNotJoinTheGreeting(t *testing.T) {
+	t.Parallel()
 	c := openComposer(t, "")
 	c.selectField(false)
 	c.Say("He was rude")
@@ -297,6 +304,7 @@ func TestBrowserHeldTextDoesNotJoinTheGreeting(t *testing.T) {
 }
 
 func TestBrowserHiddenReplyIsMarked(t *testing.T) {
+	t.Parallel()
 	c := openComposer(t, "ana")
 	const marked = `$("#reply-tab").innerText.includes("draft")`
 	c.selectField(false)
@@ -309,6 +317,7 @@ func TestBrowserHiddenReplyIsMarked(t *testing.T) {
 }
 
 func TestBrowserCursorStaysInReplyWithoutDialog(t *testing.T) {
+	t.Parallel()
 	c := openComposer(t, "ana")
 	c.v.Do("ana", &desk.HoldText{Chat: c.chat, Text: "Hi Leo", Why: "slip"})
 	c.WaitFor(`!$("#held").hidden`)
@@ -322,6 +331,7 @@ func TestBrowserCursorStaysInReplyWithoutDialog(t *testing.T) {
 }
 
 func TestBrowserTypingKeepsTheLogAtItsEnd(t *testing.T) {
+	t.Parallel()
 	c := openComposer(t, "ana")
 	c.Resize(390, 664)
 	for i := range 12 {
@@ -342,6 +352,7 @@ func TestBrowserTypingKeepsTheLogAtItsEnd(t *testing.T) {
 }
 
 func TestBrowserColleaguesChatOpensOnNote(t *testing.T) {
+	t.Parallel()
 	c := openComposer(t, "ben")
 	c.WaitFor(noteSelected)
 	c.selectField(false)
@@ -360,6 +371,7 @@ func TestBrowserColleaguesChatOpensOnNote(t *testing.T) {
 }
 
 func TestBrowserUnfinishedNoteStaysWithItsChat(t *testing.T) {
+	t.Parallel()
 	s, mia, leo, open := twoChats(t, stafftest.NewLive(t, lastingSessions))
 	open(mia)
 	s.Click("#note-tab")
@@ -377,6 +389,7 @@ func TestBrowserUnfinishedNoteStaysWithItsChat(t *testing.T) {
 }
 
 func TestBrowserCursorWaitsOutsideReplyWhileDialogLoads(t *testing.T) {
+	t.Parallel()
 	c := openComposer(t, "ana")
 	if c.EvalBool(`$("[data-command=ask]").click(), ` + replyFocused) {
 		t.Error("the cursor is in Reply while Ask colleagues loads")
@@ -399,6 +412,7 @@ func TestBrowserCursorWaitsOutsideReplyWhileDialogLoads(t *testing.T) {
 }
 
 func TestBrowserSecondMessageToColleagueIsNotSentToPatron(t *testing.T) {
+	t.Parallel()
 	c := openComposer(t, "ana")
 	c.v.Do("ben", &desk.SendDirectMessage{To: "ana", Body: "Lunch?"})
 	c.WaitFor(replyFocused + ` && !$("#latest-reply").hidden`)
@@ -412,6 +426,7 @@ func TestBrowserSecondMessageToColleagueIsNotSentToPatron(t *testing.T) {
 }
 
 func TestBrowserClaimShortcutWithoutRing(t *testing.T) {
+	t.Parallel()
 	c := openComposer(t, "ana")
 	walt := c.v.OpenChat("p2", "Walt", "Can I renew?")
 	c.WaitFor(`$("#list-waiting .take[accesskey]")`)

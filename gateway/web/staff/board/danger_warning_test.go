@@ -14,6 +14,7 @@ import (
 // If a patron may be in danger, the chat suggests Call for help until it is used. A ticket shows a
 // warning instead of suggested answers.
 func TestBrowserCallForHelpIsSuggested(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	n := v.OpenChat("p1", "Gita", "i dont want to live")
 	v.Do("ana", &desk.ClaimChat{Chat: n})

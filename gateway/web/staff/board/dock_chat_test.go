@@ -28,6 +28,7 @@ func screenInChat(t *testing.T, v *stafftest.Live, account string) (*stafftest.S
 }
 
 func TestBrowserReplyToColleagueFromTopBar(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	s, own := screenInChat(t, v, "lena")
 	asked := v.OpenChat("p2", "Mia", "Where are the maps?")
@@ -53,6 +54,7 @@ func TestBrowserReplyToColleagueFromTopBar(t *testing.T) {
 }
 
 func TestBrowserDockedChatStartsCollapsed(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, keepSessionAcrossPages)
 	ticket := stafftest.TicketURL(v.OpenTicket("Is there a map?", "mia@patron.example"))
 	s, _ := screenInChat(t, v, "ana")
@@ -73,6 +75,7 @@ func TestBrowserDockedChatStartsCollapsed(t *testing.T) {
 }
 
 func TestBrowserEscapeDuringComposition(t *testing.T) {
+	t.Parallel()
 	s, _ := screenInChat(t, stafftest.NewLive(t), "ana")
 	cancelCandidate := func() {
 		t.Helper()
@@ -97,6 +100,7 @@ func TestBrowserEscapeDuringComposition(t *testing.T) {
 }
 
 func TestBrowserTitleFitsBesideDockedChat(t *testing.T) {
+	t.Parallel()
 	s, _ := screenInChat(t, stafftest.NewLive(t), "lena")
 	s.Open("/import/replies")
 	s.WaitFor(`$("#dock .chip")`)

@@ -18,6 +18,7 @@ import (
 // The status menu sets Online or Offline for a limited time and shows when it ends. Starting a shift
 // links to missed chats.
 func TestBrowserDutyForATime(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	v.OpenMissedChat("p1", "Nora", "Is it open?")
 	s := stafftest.NewScreen(t, v)
@@ -53,6 +54,7 @@ func TestBrowserDutyForATime(t *testing.T) {
 
 // The test ring tries the sound, notification and page title, and reports which are off or blocked.
 func TestBrowserTestRing(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	s := stafftest.NewScreen(t, v)
 	s.Inject(webtest.Axe(t))
@@ -76,6 +78,7 @@ func TestBrowserTestRing(t *testing.T) {
 
 // At 1280 px a docked chat sits beside the ticket, also after a reload. On a phone it starts hidden.
 func TestBrowserChatBesideATicket(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, func(_ *session.Config, d *staff.Deps) { d.Board.SessionGrace = time.Minute })
 	n := v.OpenTicket("Is there a map?", "mia@patron.example")
 	chat := v.OpenChat("p1", "Jo", "Do you have a scanner?")

@@ -18,6 +18,7 @@ import (
 // The page reconnects when its connection goes silent without closing. Without a quorum, it marks a
 // message as unsent and delivers it later.
 func TestBrowserNodeFallsSilent(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, func(_ *session.Config, d *staff.Deps) { d.Board.SessionGrace = time.Minute })
 	n := v.OpenChat("p1", "Mia", "Hello?")
 	v.Do("ana", &desk.ClaimChat{Chat: n})

@@ -54,6 +54,7 @@ func TestHeldFrameListsOwnTextsUntilTheyExpire(t *testing.T) {
 }
 
 func TestBrowserExpiredHeldTextIsQuotedOnce(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, mia, leo, open := twoChats(t, v)
 	open(mia)
@@ -85,6 +86,7 @@ func TestBrowserExpiredHeldTextIsQuotedOnce(t *testing.T) {
 
 // Each row ends a held text. Another text, which does expire, shows that the page has dealt with both.
 func TestBrowserEndedHeldTextIsNotQuoted(t *testing.T) {
+	t.Parallel()
 	inOtherTab := func(button string) func(*stafftest.Screen, uint64) {
 		return func(s *stafftest.Screen, chat uint64) {
 			other := newTab(s)
@@ -131,6 +133,7 @@ func TestBrowserEndedHeldTextIsNotQuoted(t *testing.T) {
 }
 
 func TestBrowserHeldTextIsQuotedWhenItsChatLeaves(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, mia, leo, open := twoChats(t, v)
 	open(mia)
@@ -157,6 +160,7 @@ func TestBrowserHeldTextIsQuotedWhenItsChatLeaves(t *testing.T) {
 }
 
 func TestBrowserLongHeldTextScrolls(t *testing.T) {
+	t.Parallel()
 	c := openComposer(t, "ana")
 	c.Resize(webtest.LaptopWidth, webtest.LaptopHeight)
 	send := func(text string) {
@@ -179,6 +183,7 @@ func TestBrowserLongHeldTextScrolls(t *testing.T) {
 }
 
 func TestBrowserHeldTextKeepsItsReason(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, mia, _, open := twoChats(t, v)
 	open(mia)
@@ -205,6 +210,7 @@ func TestBrowserHeldTextKeepsItsReason(t *testing.T) {
 }
 
 func TestBrowserHeldTextForgetsThatChatWasClosed(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, chats := startShift(t, v, "")
 	v.Do("ana", &desk.PostChatMessage{Chat: chats[0], ID: "farewell", Text: farewell})

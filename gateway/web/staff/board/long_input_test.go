@@ -11,6 +11,7 @@ import (
 )
 
 func TestBrowserOverlongTextIsKeptAndRefused(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, _ := startShift(t, v)
 	s.Open("/devices")
@@ -23,6 +24,7 @@ func TestBrowserOverlongTextIsKeptAndRefused(t *testing.T) {
 }
 
 func TestBrowserChangedFileMustBeAttachedAgain(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, _ := startShift(t, v, "Mia")
 	s.Run(`$("#pane-file").files = ` + webtest.Files("list.txt", "Emma") + `.files, $("#pane-file").dispatchEvent(new Event("change"))`)

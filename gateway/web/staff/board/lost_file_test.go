@@ -9,6 +9,7 @@ import (
 )
 
 func TestBrowserReloadNamesUnsentFile(t *testing.T) {
+	t.Parallel()
 	s, mia, _, open := twoChats(t, stafftest.NewLive(t, lastingSessions))
 	open(mia)
 	const attach = `((chosen) => {

@@ -41,6 +41,7 @@ func pressAt(s *stafftest.Screen, x, y float64, n int) (release func()) {
 }
 
 func TestBrowserLostClaimSendsNothingToOpenChat(t *testing.T) {
+	t.Parallel()
 	for name, c := range map[string]struct {
 		path, claim string
 		keyboard    bool
@@ -83,6 +84,7 @@ func TestBrowserLostClaimSendsNothingToOpenChat(t *testing.T) {
 }
 
 func TestBrowserButtonMovesDuringPress(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, _ := startShift(t, v, "Una")
 	first := v.OpenChat("p2", "Jo", "Hello?")
@@ -104,6 +106,7 @@ func TestBrowserButtonMovesDuringPress(t *testing.T) {
 }
 
 func TestBrowserTypingAfterIgnoredClickClaimsNothing(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, _ := startShift(t, v, "Una")
 	gus := v.OpenChat("p2", "Gus", "Is my fine paid?")
@@ -128,6 +131,7 @@ func TestBrowserTypingAfterIgnoredClickClaimsNothing(t *testing.T) {
 }
 
 func TestBrowserDoubleClickClaimsOnce(t *testing.T) {
+	t.Parallel()
 	for path, claim := range map[string]string{"/board": "#list-waiting .take", "/faqs": "#ring .main"} {
 		t.Run(path[1:], func(t *testing.T) {
 			v := stafftest.NewLive(t, lastingSessions)
@@ -154,6 +158,7 @@ func TestBrowserDoubleClickClaimsOnce(t *testing.T) {
 }
 
 func TestBrowserDoubleClickKeepsCursorInChat(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, _ := startShift(t, v)
 	v.OpenChat("p2", "Gus", "Is my fine paid?")
@@ -176,6 +181,7 @@ func TestBrowserDoubleClickKeepsCursorInChat(t *testing.T) {
 }
 
 func TestBrowserMovedTicketRowIgnoresClick(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	v.OpenTicket("Is there a map?", "jo@patron.example")
 	s, _ := startShift(t, v)
@@ -196,6 +202,7 @@ func TestBrowserMovedTicketRowIgnoresClick(t *testing.T) {
 
 // A dialog leads to the open chat's message field only if it is that chat's, and the user closes it.
 func TestBrowserFocusAfterDialogs(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, chats := startShift(t, v, "Una")
 	v.Do("ben", &desk.SendDirectMessage{To: "ana", Body: "Lunch?"})
@@ -220,6 +227,7 @@ func TestBrowserFocusAfterDialogs(t *testing.T) {
 }
 
 func TestBrowserDecliningReturnsToTheLastField(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, _ := startShift(t, v, "Una")
 	walt := v.OpenChat("p2", "Walt", "Can I renew?")

@@ -105,6 +105,7 @@ func (b sharedBrowser) assertLeftFor(t *testing.T, account string) {
 }
 
 func TestBrowserOldTabsLeaveWhenAnotherAccountSignsIn(t *testing.T) {
+	t.Parallel()
 	b := leaveBrowser(t, noSocket)
 	next := newTab(b.team)
 	next.SignIn("tia")
@@ -118,12 +119,14 @@ func TestBrowserOldTabsLeaveWhenAnotherAccountSignsIn(t *testing.T) {
 
 // No page of the new account loads here, so only the desk's refusal can tell the old tab.
 func TestBrowserOldTabLeavesWhenItsSocketIsRefused(t *testing.T) {
+	t.Parallel()
 	b := leaveBrowser(t, "0")
 	b.chat.Run(`fetch("/sign-in", {method: "POST", body: new URLSearchParams({username: "tia", password: "` + stafftest.Password + `"})})`)
 	b.assertLeftFor(t, "tia")
 }
 
 func TestBrowserOldTabsKeepTextForTheSameAccount(t *testing.T) {
+	t.Parallel()
 	b := leaveBrowser(t, "0")
 	b.team.WaitFor(`$("#dock-link").textContent.startsWith("You are signed out.")`)
 	b.chat.SignIn("ana")

@@ -12,6 +12,7 @@ import (
 )
 
 func TestBrowserLogStatesEventsOnce(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	v.OpenBoard(v.Session("ben"), stafftest.Object{"show": "online"}).WaitFor("board")
 	s, chats := startShift(t, v, "Mia")
@@ -25,6 +26,7 @@ func TestBrowserLogStatesEventsOnce(t *testing.T) {
 }
 
 func TestBrowserQuestionLeavesTopBarWithItsChat(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	n := v.OpenChat("p1", "Mia", "Hello?")
 	v.Do("ben", &desk.ClaimChat{Chat: n})
@@ -40,6 +42,7 @@ func TestBrowserQuestionLeavesTopBarWithItsChat(t *testing.T) {
 }
 
 func TestBrowserIsNotOnlineWithoutConnection(t *testing.T) {
+	t.Parallel()
 	s := stafftest.NewScreen(t, stafftest.NewLive(t, lastingSessions))
 	s.Inject(`window.WebSocket = class extends WebSocket {
 		constructor(url, protocol) { super(url + (sessionStorage.suffix ?? ""), protocol); window.socket = this }
@@ -59,6 +62,7 @@ func TestBrowserIsNotOnlineWithoutConnection(t *testing.T) {
 }
 
 func TestBrowserOnlineUntilUsesLibraryZone(t *testing.T) {
+	t.Parallel()
 	s := stafftest.NewScreen(t, stafftest.NewLive(t, lastingSessions))
 	s.SetTimeZone("Asia/Kolkata")
 	s.Inject(`Date.now = () => 1e12`) // the browser's clock is wrong, and stands still like the desk's
@@ -70,12 +74,14 @@ func TestBrowserOnlineUntilUsesLibraryZone(t *testing.T) {
 }
 
 func TestBrowserHomeWithoutDepartment(t *testing.T) {
+	t.Parallel()
 	s := stafftest.NewScreen(t, stafftest.NewLive(t))
 	s.SignIn("rosa")
 	s.WaitFor(`/not in a department\s+Chats won’t ring\. \w/.test($("#start-here").innerText) && $("#duty").offsetWidth <= 1`)
 }
 
 func TestBrowserEndShiftButtonStaysInView(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, chats := startShift(t, v, "Mia", "Jo", "Kim", "Lee")
 	for i, n := range chats {
@@ -88,6 +94,7 @@ func TestBrowserEndShiftButtonStaysInView(t *testing.T) {
 }
 
 func TestBrowserWaitTimerFollowsChat(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, _ := startShift(t, v, "Mia")
 	const promised = `/Promised answer: .* left.*Give a wait time/s.test($("#pane-log").innerText)`
@@ -101,6 +108,7 @@ func TestBrowserWaitTimerFollowsChat(t *testing.T) {
 }
 
 func TestBrowserCloseDialogEndsWhenTransferIsAccepted(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	v.OpenBoard(v.Session("ben"), stafftest.Object{"show": "online"}).WaitFor("board")
 	s, chats := startShift(t, v, "Mia")

@@ -10,6 +10,7 @@ import (
 )
 
 func TestBrowserPaneShowsReplyAddressAndProposal(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	n := v.OpenChat("p1", "Ada", "What do I have on loan?")
 	v.Do("ana", &desk.ClaimChat{Chat: n})

@@ -18,6 +18,7 @@ const manualNoticeTimers = `{
 }`
 
 func TestBrowserRoutineNoticeLeavesTopBar(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s := stafftest.NewScreen(t, v)
 	s.Inject(manualNoticeTimers)
@@ -39,6 +40,7 @@ func TestBrowserRoutineNoticeLeavesTopBar(t *testing.T) {
 }
 
 func TestBrowserPromiseStaysInTopBarUntilResolved(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, chats := startShift(t, v, "Mia", "Jo")
 	s.Inject(manualNoticeTimers)
@@ -54,6 +56,7 @@ func TestBrowserPromiseStaysInTopBarUntilResolved(t *testing.T) {
 }
 
 func TestBrowserFailedTransferStaysInTopBar(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, chats := startShift(t, v, "Mia", "Jo")
 	s.Inject(manualNoticeTimers)
@@ -101,6 +104,7 @@ func TestBrowserFailedTransferStaysInTopBar(t *testing.T) {
 }
 
 func TestBrowserNewOfferReplacesFailedTransfer(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, chats := startShift(t, v, "Mia")
 	const places = `all("#latest, #told, #pane-lines").filter((e) => e.textContent.includes("has declined")).length`
@@ -118,6 +122,7 @@ func TestBrowserNewOfferReplacesFailedTransfer(t *testing.T) {
 }
 
 func TestBrowserSwitchFollowsDuty(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, _ := startShift(t, v)
 	const online = `$("#dock-show :checked").value === "online" && $("#duty").textContent === "You are online."`
@@ -142,6 +147,7 @@ func TestBrowserSwitchFollowsDuty(t *testing.T) {
 }
 
 func TestBrowserOfflineWithOpenChat(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, _ := startShift(t, v, "Mia")
 	s.Resize(1280, 595)
@@ -178,6 +184,7 @@ func TestBrowserOfflineWithOpenChat(t *testing.T) {
 }
 
 func TestBrowserOutsideOpeningHours(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, _ := startShift(t, v)
 	s.Resize(1280, 595)
@@ -197,6 +204,7 @@ func TestBrowserOutsideOpeningHours(t *testing.T) {
 }
 
 func TestBrowserTimerOffersToEndWaitAfterReply(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, chats := startShift(t, v, "Mia")
 	v.Do("ana", &desk.PromiseWait{Chat: chats[0], Minutes: 5})
@@ -208,6 +216,7 @@ func TestBrowserTimerOffersToEndWaitAfterReply(t *testing.T) {
 }
 
 func TestBrowserMentionIsReadWithItsRoom(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, _ := startShift(t, v)
 	const room = "/team?room=reference"
@@ -223,6 +232,7 @@ func TestBrowserMentionIsReadWithItsRoom(t *testing.T) {
 }
 
 func TestBrowserIdleTimeFollowsChat(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, chats := startShift(t, v, "Mia")
 	v.Do("ana", &desk.PostChatMessage{Chat: chats[0], Kind: desk.TextMessage, Text: "They are upstairs."})
@@ -238,6 +248,7 @@ func TestBrowserIdleTimeFollowsChat(t *testing.T) {
 }
 
 func TestBrowserLogOmitsWhatPaneShows(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, chats := startShift(t, v, "Mia")
 	n := chats[0]
@@ -259,6 +270,7 @@ func TestBrowserLogOmitsWhatPaneShows(t *testing.T) {
 }
 
 func TestBrowserOfflineDropsEarlierEndTime(t *testing.T) {
+	t.Parallel()
 	s, _ := startShift(t, stafftest.NewLive(t, lastingSessions))
 	s.Click("#duty-open")
 	s.Click("#duty-on-for button")
@@ -268,6 +280,7 @@ func TestBrowserOfflineDropsEarlierEndTime(t *testing.T) {
 }
 
 func TestBrowserHeldNoteNamesButton(t *testing.T) {
+	t.Parallel()
 	s, _ := startShift(t, stafftest.NewLive(t, lastingSessions), "Mia")
 	s.Say("note: rude last time")
 	s.WaitFor(`!$("#held").hidden && !$("#held").textContent.includes("!")`)

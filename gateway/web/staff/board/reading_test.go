@@ -20,6 +20,7 @@ func beginsAtTop(log, text string) string {
 }
 
 func TestBrowserLongMessageOpensAtItsBeginning(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, chats := startShift(t, v, "Mia")
 	s.Run(`performance.now = () => 1e9, true`) // the question was read long ago
@@ -31,6 +32,7 @@ func TestBrowserLongMessageOpensAtItsBeginning(t *testing.T) {
 }
 
 func TestBrowserChatOpensAtFirstUnreadMessage(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, chats := startShift(t, v, "Mia", "Jo")
 	s.Click(`#list-mine [data-chat="` + stafftest.Decimal(chats[1]) + `"]`)
@@ -52,6 +54,7 @@ func TestBrowserChatOpensAtFirstUnreadMessage(t *testing.T) {
 }
 
 func TestBrowserLongTeamMessageOpensAtItsBeginning(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, _ := startShift(t, v)
 	s.Open(referenceRoom)
@@ -64,6 +67,7 @@ func TestBrowserLongTeamMessageOpensAtItsBeginning(t *testing.T) {
 }
 
 func TestBrowserRefusedCloseShowsFirstUnreadMessage(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, chats := startShift(t, v, "Mia")
 	for _, name := range []string{"First", "Second", "Third"} {

@@ -14,6 +14,7 @@ import (
 // The picker sorts saved replies by use, filters as you type and inserts the version in the patron's
 // language.
 func TestBrowserSavedReplies(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	lena := v.As("lena")
 	for _, r := range [][]string{

@@ -11,6 +11,7 @@ import (
 
 // A page without chats gets no event when a colleague's duty state changes.
 func TestBrowserIdlePageFollowsColleagues(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	v.OpenBoard(v.Session("lena"), stafftest.Object{"show": "online"}).WaitFor("board")
 	s := stafftest.NewScreen(t, v)
@@ -25,6 +26,7 @@ func TestBrowserIdlePageFollowsColleagues(t *testing.T) {
 
 // Before a shift starts, the Chats page shows live counts of pending work and offers a practice chat.
 func TestBrowserShiftStart(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	s := stafftest.NewScreen(t, v)
 	s.SignIn("ana")

@@ -42,6 +42,7 @@ func TestEndShiftListsHeldTextOfEveryChatOnce(t *testing.T) {
 }
 
 func TestBrowserEndShiftListsDraftsAndTakesNotes(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, mia, leo, open := twoChats(t, v)
 	ticket := v.OpenTicket("Do you have it?", "kim@patron.example")
@@ -134,6 +135,7 @@ func draftWithFiles(t *testing.T, l *stafftest.Library) (ticket uint64, files []
 }
 
 func TestBrowserEndShiftHandsOverWholeDrafts(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, mia, _, open := twoChats(t, v)
 	ticket, _ := draftWithFiles(t, v.Library)
@@ -181,6 +183,7 @@ func TestEndShiftAttachesOnlyTickedFiles(t *testing.T) {
 }
 
 func TestBrowserIgnoredClaimIsExplained(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, mia, _, open := twoChats(t, v)
 	open(mia)

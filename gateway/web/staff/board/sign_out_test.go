@@ -89,6 +89,7 @@ func ticketField(n uint64) string { return "ticket-" + stafftest.Decimal(n) }
 
 // Signing out asks for a handover only if the user has no other connected session.
 func TestBrowserSignOut(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	s := stafftest.NewScreen(t, v)
 	s.SignIn("ana")
@@ -117,6 +118,7 @@ func TestBrowserSignOut(t *testing.T) {
 
 // Handing over without signing out reassigns chats and tickets and sets the user offline.
 func TestBrowserHandOverAndStay(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	k := v.IngestPatronMail("1", "May I renew?")
 	v.Do("ana", &desk.AssignTicket{Ticket: k, To: "ana"})

@@ -16,6 +16,7 @@ import (
 // End shift suggests an online colleague for an urgent chat, or its helper even if busy. The requeued
 // chat keeps its urgent label and waiting time.
 func TestBrowserUrgentChatAtTheEndOfAShift(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	v.DoAsAdmin(&desk.SetSetting{Setting: desk.Setting{Name: desk.UrgentContactsSetting, Value: "lena"}})
 	s, chats := startShift(t, v, "Gita")
@@ -52,6 +53,7 @@ func TestBrowserUrgentChatAtTheEndOfAShift(t *testing.T) {
 
 // A helper is reminded of the urgent chat before signing out, and its owner is notified afterwards.
 func TestBrowserHelperSignsOut(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, chats := startShift(t, v, "Mia", "Gita")
 	v.Do("ana", &desk.MarkUrgent{Chat: chats[1]})
@@ -68,6 +70,7 @@ func TestBrowserHelperSignsOut(t *testing.T) {
 // The alert about a waiting chat leaves the top bar when the chat is claimed, but stays in
 // Notifications.
 func TestBrowserAlertEndsWithTheWait(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, _ := startShift(t, v)
 	n := v.OpenChat("p1", "Mia", "Hello?")

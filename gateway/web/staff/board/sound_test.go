@@ -26,6 +26,7 @@ const (
 func keepSessionAcrossPages(_ *session.Config, d *staff.Deps) { d.Board.SessionGrace = time.Hour }
 
 func TestBrowserRingsAfterPageChange(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, keepSessionAcrossPages)
 	s := stafftest.NewScreen(t, v)
 	s.UseRealAudio()
@@ -41,6 +42,7 @@ func TestBrowserRingsAfterPageChange(t *testing.T) {
 
 // A tab without any gesture may not play audio.
 func TestBrowserWarnsOfBlockedSound(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, keepSessionAcrossPages)
 	s := stafftest.NewScreen(t, v)
 	s.UseRealAudio()
@@ -73,6 +75,7 @@ func TestBrowserWarnsOfBlockedSound(t *testing.T) {
 
 // Firefox needs a gesture on every page.
 func TestFirefoxWarnsOfBlockedSound(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, keepSessionAcrossPages)
 	tab := webtest.StartFirefox(t).Tab(t)
 	waitFor := func(expr string) {

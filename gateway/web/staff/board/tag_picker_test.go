@@ -17,6 +17,7 @@ import (
 // Typing filters the tag picker, ignoring accents, and a space selects nothing. Practice chats use the
 // same picker.
 func TestBrowserTagsByTyping(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	v.DoAsAdmin(&desk.SetDepartment{Department: desk.Department{
 		ID:      "reference",
@@ -65,6 +66,7 @@ func TestBrowserTagsByTyping(t *testing.T) {
 }
 
 func TestBrowserTagsBySearchAndClick(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	v.DoAsAdmin(&desk.SetDepartment{Department: desk.Department{
 		ID:      "reference",
@@ -88,6 +90,7 @@ func TestBrowserTagsBySearchAndClick(t *testing.T) {
 }
 
 func TestBrowserTypedTagsExplainCommas(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	v.DoAsAdmin(&desk.SetDepartment{Department: desk.Department{ID: "reference", Name: "Reference", Default: true, Hours: rota.AlwaysOpen()}})
 	n := v.OpenChat("p1", "Mia", "Who built the bridge?")

@@ -78,6 +78,7 @@ func TestTeamChatShowsAllUnreadThenPages(t *testing.T) {
 }
 
 func TestBrowserTeamChatIsLive(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, _ := startShift(t, v)
 	v.Do("ben", &desk.PostRoomMessage{Department: "reference", Body: "The printer is down."})
@@ -96,6 +97,7 @@ func TestBrowserTeamChatIsLive(t *testing.T) {
 }
 
 func TestBrowserViewerIsToldOfEndedSession(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	s := stafftest.NewScreen(t, v)
 	signIn := `fetch("/sign-in", {method: "POST", body: new URLSearchParams({username: "vera", password: "` + stafftest.Password + `"})})`

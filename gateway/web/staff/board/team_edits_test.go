@@ -74,6 +74,7 @@ func TestRoomMentionNotifiesOnlyItsReaders(t *testing.T) {
 }
 
 func TestBrowserWithdrawnTextLeavesOpenPage(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, _ := startShift(t, v)
 	s.Open("/team?with=ben")

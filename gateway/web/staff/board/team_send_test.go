@@ -23,6 +23,7 @@ const faultyTeamNetwork = `{
 }`
 
 func TestBrowserTeamChatKeepsTextWhileSending(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s := stafftest.NewScreen(t, v)
 	s.SignIn("ana")
@@ -62,6 +63,7 @@ func TestBrowserTeamChatKeepsTextWhileSending(t *testing.T) {
 }
 
 func TestBrowserTeamChatStaysUnreadWithoutFocus(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, _ := startShift(t, v)
 	s.Open(referenceRoom)

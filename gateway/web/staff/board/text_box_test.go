@@ -38,6 +38,7 @@ func assertValue(s *stafftest.Screen, field, want string) {
 }
 
 func TestBrowserTextBoxesPasteAndUndo(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	chat := v.OpenChat("p1", "Mia", "How do I book a room?")
 	v.Do("lena", &desk.ClaimChat{Chat: chat})
@@ -102,6 +103,7 @@ func TestBrowserTextBoxesPasteAndUndo(t *testing.T) {
 }
 
 func TestBrowserUndoHistoryStaysWithItsChat(t *testing.T) {
+	t.Parallel()
 	s, mia, leo, open := twoChats(t, stafftest.NewLive(t))
 	for _, field := range []string{"#patron-card", "#pane-text"} {
 		focus := func(chat uint64) {
@@ -128,6 +130,7 @@ func TestBrowserUndoHistoryStaysWithItsChat(t *testing.T) {
 }
 
 func TestBrowserSuggestsNoOtherPatronsText(t *testing.T) {
+	t.Parallel()
 	s, mia, leo, open := twoChats(t, stafftest.NewLive(t))
 	s.Run(fmt.Sprintf(`window.real = fetch, window.fetch = async (url, how) => {
 		if (!url.startsWith("/answers")) return real(url, how);
@@ -147,6 +150,7 @@ func TestBrowserSuggestsNoOtherPatronsText(t *testing.T) {
 }
 
 func TestBrowserWarnsOfUnfinishedTicketForm(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, mia, leo, open := twoChats(t, v)
 	open(mia)
@@ -169,6 +173,7 @@ func TestBrowserWarnsOfUnfinishedTicketForm(t *testing.T) {
 }
 
 func TestBrowserTeamChatKeepsPastedSuperscript(t *testing.T) {
+	t.Parallel()
 	s := stafftest.NewScreen(t, stafftest.NewLive(t, lastingSessions))
 	s.SignIn("ana")
 	s.Open(referenceRoom)

@@ -30,6 +30,7 @@ func clickStep(s *stafftest.Screen, label string) {
 }
 
 func TestBrowserTicketFormOutlastsPage(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, mia, leo, open := twoChats(t, v)
 	open(mia)
@@ -58,6 +59,7 @@ func TestBrowserTicketFormOutlastsPage(t *testing.T) {
 }
 
 func TestBrowserTicketFormCorrections(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, mia, _, open := twoChats(t, v)
 	open(mia)
@@ -80,6 +82,7 @@ func TestBrowserTicketFormCorrections(t *testing.T) {
 }
 
 func TestBrowserUndoCloseAwaitsReply(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, mia, _, _ := twoChats(t, v)
 	v.Do("ana", &desk.OpenTicket{Chat: mia})
@@ -91,6 +94,7 @@ func TestBrowserUndoCloseAwaitsReply(t *testing.T) {
 }
 
 func TestBrowserHeldMentionBecomesNote(t *testing.T) {
+	t.Parallel()
 	s, mia, _, open := twoChats(t, stafftest.NewLive(t, lastingSessions))
 	open(mia)
 	s.Click("#pane-text")
@@ -103,6 +107,7 @@ func TestBrowserHeldMentionBecomesNote(t *testing.T) {
 }
 
 func TestBrowserChatUsesLibraryTime(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, mia, _, open := twoChats(t, v)
 	s.WaitFor(`$("#dock").dataset.zone`)
@@ -114,6 +119,7 @@ func TestBrowserChatUsesLibraryTime(t *testing.T) {
 }
 
 func TestBrowserTicketFormOfEndedChat(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, mia, _, open := twoChats(t, v)
 	open(mia)
@@ -127,6 +133,7 @@ func TestBrowserTicketFormOfEndedChat(t *testing.T) {
 }
 
 func TestBrowserTicketFormWarnsOfTypo(t *testing.T) {
+	t.Parallel()
 	s, mia, _, open := twoChats(t, stafftest.NewLive(t, lastingSessions))
 	open(mia)
 	s.Choose("ticket")
@@ -152,6 +159,7 @@ func TestRepeatedTicketFormSetsAssignee(t *testing.T) {
 }
 
 func TestBrowserTicketFormAsksAboutMention(t *testing.T) {
+	t.Parallel()
 	const anyway = "dialog[open] [type=checkbox]"
 	s, mia, _, open := twoChats(t, stafftest.NewLive(t, lastingSessions))
 	open(mia)
@@ -169,6 +177,7 @@ func TestBrowserTicketFormAsksAboutMention(t *testing.T) {
 }
 
 func TestBrowserTicketFormOffersTypedAddress(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, chats := startShift(t, v, "Mia")
 	const offer = "dialog[open] .patron-emails button"
@@ -189,6 +198,7 @@ func TestBrowserTicketFormOffersTypedAddress(t *testing.T) {
 }
 
 func TestBrowserTicketFormOnALaptop(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	s, chats := startShift(t, v, "Mia")
 	s.Resize(1280, 595)

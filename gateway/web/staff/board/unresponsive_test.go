@@ -13,6 +13,7 @@ import (
 )
 
 func TestBrowserUnattendedPageGoesOffline(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	v.DoAsAdmin(&desk.SetSetting{Setting: desk.Setting{Name: desk.AutoOfflineSetting, Value: desk.SettingOn}})
 	otherTab := v.As("ana")

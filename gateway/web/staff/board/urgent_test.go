@@ -17,6 +17,7 @@ import (
 // A call for help escalates from the contact to all online staff. Other operators can read the chat
 // only if they respond.
 func TestBrowserUrgentChat(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	pass := func(d time.Duration) {
 		if err := v.Store.Advance(d); err != nil {

@@ -43,6 +43,7 @@ func TestTicketShowsNewerChatMessagesBelowReply(t *testing.T) {
 
 // A lead sees live waiting times for colleagues' chats, and who is busy with an urgent one.
 func TestBrowserWaitsWithColleagues(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	mia := v.OpenChat("p1", "Mia", "Where are the maps?")
 	jo := v.OpenChat("p2", "Jo", "Do you have a scanner?")
@@ -69,6 +70,7 @@ func TestBrowserWaitsWithColleagues(t *testing.T) {
 }
 
 func TestBrowserMissedChatsCountInTheMenu(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	mia := v.OpenChat("p1", "Mia", "My exam is tomorrow.")
 	jo := v.OpenChat("p2", "Jo", "So is mine.")
@@ -86,6 +88,7 @@ func TestBrowserMissedChatsCountInTheMenu(t *testing.T) {
 }
 
 func TestBrowserNoAnswerNeededIsUndone(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	n := v.IngestPatronMail("1", "Is the reading room open?")
 	s := stafftest.NewScreen(t, v)
@@ -128,6 +131,7 @@ func TestOutOfOffice(t *testing.T) {
 
 // A patron who may be in danger is flagged in the queue, missed chats, the ticket list and the ticket.
 func TestBrowserDangerIsMarkedWhereItWaits(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, lastingSessions)
 	v.OpenChat("p0", "Jo", "Have you Durkheim's Suicide?")
 	mia := v.OpenChat("p1", "Mia", "can someone help")

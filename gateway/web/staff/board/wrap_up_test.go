@@ -32,6 +32,7 @@ func endUndecidedChats(v *stafftest.Live) {
 }
 
 func TestBrowserWrapUp(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	var reference desk.Department
 	v.Read(func(r desk.Reader) error {
@@ -86,6 +87,7 @@ func TestBrowserWrapUp(t *testing.T) {
 }
 
 func TestBrowserWrapUpInOpenedChat(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	s := stafftest.NewScreen(t, v)
 	s.SignIn("ana")
@@ -121,6 +123,7 @@ func TestBrowserWrapUpInOpenedChat(t *testing.T) {
 }
 
 func TestBrowserWrapUpAsSoonAsPatronLeaves(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	s := stafftest.NewScreen(t, v)
 	s.SignIn("ana")

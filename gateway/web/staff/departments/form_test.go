@@ -49,6 +49,7 @@ func TestDepartmentConflictPrecedesValidation(t *testing.T) {
 }
 
 func TestBrowserDepartmentForm(t *testing.T) {
+	t.Parallel()
 	s := stafftest.NewScreen(t, stafftest.NewLive(t))
 	s.SignIn("lena")
 	s.Open("/departments/reference#section-hours")
@@ -79,6 +80,7 @@ func TestBrowserDepartmentForm(t *testing.T) {
 }
 
 func TestBrowserZoneListHasCurrentNames(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	v.DoAsAdmin(&desk.SetDepartment{Department: desk.Department{ID: "maps", Name: "Maps", TimeZone: "Asia/Saigon"}})
 	s := stafftest.NewScreen(t, v)
@@ -94,6 +96,7 @@ func TestBrowserZoneListHasCurrentNames(t *testing.T) {
 
 // TestLooks only sees the first tab, so this test checks the others.
 func TestBrowserDepartmentTabsAccessible(t *testing.T) {
+	t.Parallel()
 	s := stafftest.NewScreen(t, stafftest.NewLive(t))
 	s.Inject(webtest.Axe(t))
 	s.SignIn("rosa")

@@ -138,6 +138,7 @@ func TestHolidaysRefuseNewRangeThatOpensClosedDays(t *testing.T) {
 }
 
 func TestBrowserAddsPeriod(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	v.As("lena").PostBlankAndFollow(referencePath, mondaysAndFridays()...)
 	s := stafftest.NewScreen(t, v)
@@ -156,6 +157,7 @@ func TestBrowserAddsPeriod(t *testing.T) {
 }
 
 func TestBrowserKeepsCalendarCompactWithLongPeriodName(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	lena := v.As("lena")
 	lena.PostBlankAndFollow(referencePath, mondaysAndFridays()...)
@@ -169,6 +171,7 @@ func TestBrowserKeepsCalendarCompactWithLongPeriodName(t *testing.T) {
 }
 
 func TestBrowserScrollsCalendarToSavedPeriod(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	v.As("lena").PostBlankAndFollow(referencePath, mondaysAndFridays()...)
 	s := stafftest.NewScreen(t, v)
@@ -185,6 +188,7 @@ func TestBrowserScrollsCalendarToSavedPeriod(t *testing.T) {
 }
 
 func TestBrowserShowsHowHolidaysWereRead(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	v.As("lena").PostBlankAndFollow(referencePath, mondaysAndFridays("special", "Jul 5 Staff day")...)
 	s := stafftest.NewScreen(t, v)

@@ -71,6 +71,7 @@ func TestRefusedWidgetKeepsInput(t *testing.T) {
 }
 
 func TestBrowserTypedHoursAndRetention(t *testing.T) {
+	t.Parallel()
 	s := stafftest.NewScreen(t, stafftest.NewLive(t))
 	s.SignIn("rosa")
 	s.Open("/departments/reference#section-hours")
@@ -94,6 +95,7 @@ func TestBrowserTypedHoursAndRetention(t *testing.T) {
 }
 
 func TestBrowserDoubleClickSubmitsOnce(t *testing.T) {
+	t.Parallel()
 	s := stafftest.NewScreen(t, stafftest.NewLive(t))
 	s.SignIn("lena")
 	s.Open("/departments/reference")
@@ -108,6 +110,7 @@ func TestBrowserDoubleClickSubmitsOnce(t *testing.T) {
 }
 
 func TestBrowserChosenLibraryColourIsSaved(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	v.DoAsAdmin(&desk.SetLibrary{Library: desk.Library{ID: "elm", Name: "Elm", Departments: []string{"reference"}}})
 	s := stafftest.NewScreen(t, v)

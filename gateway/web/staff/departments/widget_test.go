@@ -179,6 +179,7 @@ func TestWidgetRefused(t *testing.T) {
 }
 
 func TestBrowserWidget(t *testing.T) {
+	t.Parallel()
 	l := stafftest.NewLibraryWithChatURL(t)
 	b := l.Browse(t)
 	b.SignIn("lena")

@@ -74,6 +74,7 @@ func assertStoredAnswer(s *stafftest.Screen, want string) {
 }
 
 func TestBrowserUntouchedAnswerKeepsItsSource(t *testing.T) {
+	t.Parallel()
 	s := openStoredFAQ(t, desk.FAQPublished)
 	s.WaitFor(formattedShown + ` && $("#answer-editor b").textContent === "us" && !` + markedUnsaved + ` && !(` + stafftest.WarnsOnLeave + `)`)
 	s.CheckLayout("faq-formatted")
@@ -123,6 +124,7 @@ func TestBrowserUntouchedAnswerKeepsItsSource(t *testing.T) {
 }
 
 func TestBrowserAnswerCanBeReplaced(t *testing.T) {
+	t.Parallel()
 	s := openStoredFAQ(t, desk.FAQPublished)
 	replace := func(source string) {
 		s.Run(`$("#answer").value = ` + jsString(source) + `, $("#answer").dispatchEvent(new CustomEvent("faq:replace", {bubbles: true}))`)
@@ -142,6 +144,7 @@ func TestBrowserAnswerCanBeReplaced(t *testing.T) {
 }
 
 func TestBrowserFailedSaveLosesNothing(t *testing.T) {
+	t.Parallel()
 	s := openStoredFAQ(t, desk.FAQPublished)
 	failsWith := func(advice string) {
 		t.Helper()
@@ -178,6 +181,7 @@ func TestBrowserFailedSaveLosesNothing(t *testing.T) {
 }
 
 func TestBrowserFAQDraftBelongsToItsPageAndAccount(t *testing.T) {
+	t.Parallel()
 	s := openStoredFAQ(t, desk.FAQPublished)
 	path := fmt.Sprint("/faq-proposals/", s.Live.OpenTicket("Looms?", "leo@patron.example"))
 	reopen(s, path)
@@ -196,6 +200,7 @@ func TestBrowserFAQDraftBelongsToItsPageAndAccount(t *testing.T) {
 }
 
 func TestBrowserDeletedFAQBecomesNew(t *testing.T) {
+	t.Parallel()
 	s := openStoredFAQ(t, desk.FAQStaffOnly)
 	typeAtStart(s, "PIN 1234. ")
 	s.Live.Do("lena", &desk.DeleteFAQ{Slug: "ask"})
@@ -214,6 +219,7 @@ func TestBrowserDeletedFAQBecomesNew(t *testing.T) {
 }
 
 func TestBrowserDraftOutlivesItsFAQ(t *testing.T) {
+	t.Parallel()
 	s := openStoredFAQ(t, desk.FAQStaffOnly)
 	typeAtStart(s, "PIN 1234. ")
 	s.Live.Do("lena", &desk.DeleteFAQ{Slug: "ask"})

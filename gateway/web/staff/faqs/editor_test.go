@@ -68,6 +68,7 @@ func typeAnswer(s *stafftest.Screen, script string) {
 }
 
 func TestBrowserFAQEditor(t *testing.T) {
+	t.Parallel()
 	s := openFAQEditor(t, stafftest.NewLive(t))
 
 	for _, tc := range []struct {
@@ -115,6 +116,7 @@ func TestBrowserFAQEditor(t *testing.T) {
 }
 
 func TestBrowserFAQEditorHabits(t *testing.T) {
+	t.Parallel()
 	s := openFAQEditor(t, stafftest.NewLive(t))
 
 	for _, tc := range []struct{ script, want string }{
@@ -162,6 +164,7 @@ func TestBrowserFAQEditorHabits(t *testing.T) {
 }
 
 func TestBrowserFAQLinkDialog(t *testing.T) {
+	t.Parallel()
 	l := stafftest.NewLive(t)
 	l.Do("lena", &desk.SetFAQ{FAQ: desk.FAQ{Slug: "renew", Question: "كيف أجدد الكتب؟", Answer: "x", State: desk.FAQPublished}})
 	s := openFAQEditor(t, l)
@@ -204,6 +207,7 @@ func TestBrowserFAQLinkDialog(t *testing.T) {
 }
 
 func TestBrowserFAQIsNotPublishedByAccident(t *testing.T) {
+	t.Parallel()
 	l := stafftest.NewLive(t)
 	s := openFAQEditor(t, l)
 	pressEnter := func() {
@@ -253,6 +257,7 @@ func TestBrowserFAQIsNotPublishedByAccident(t *testing.T) {
 }
 
 func TestBrowserFAQFromConversationNeedsConfirmation(t *testing.T) {
+	t.Parallel()
 	l := stafftest.NewLive(t)
 	proposed := l.OpenTicket("Kilns?", "mira@patron.example")
 	l.Do("ana", &desk.ProposeFAQ{Number: proposed, Question: "Kilns?", Answer: "Yes."})

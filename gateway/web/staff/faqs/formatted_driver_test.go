@@ -39,6 +39,9 @@ func openEditorPage(t *testing.T, d webtest.Driver, l *stafftest.Live) editorPag
 		addEventListener("error", (e) => problems.push(e.message)),
 		addEventListener("unhandledrejection", (e) => problems.push(String(e.reason))),
 		addEventListener("securitypolicyviolation", (e) => problems.push(e.violatedDirective))`)
+
+	// Without a GPU, blurring the cards' shadows again after each key is half of WebKit's work.
+	p.run(`document.documentElement.style.setProperty("--lift", "none")`)
 	return p
 }
 

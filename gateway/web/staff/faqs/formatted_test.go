@@ -27,8 +27,10 @@ type editorCase struct{ name, start, keys, want string }
 
 // Each engine plays everything on one page.
 func TestBrowserFormattedEditor(t *testing.T) {
+	t.Parallel()
 	for _, engine := range webtest.Engines {
 		t.Run(engine, func(t *testing.T) {
+			t.Parallel()
 			live := stafftest.NewLive(t)
 			page := openEditorPage(t, webtest.StartDriver(t, engine), live)
 
@@ -187,6 +189,7 @@ func checkRandomEdits(p editorPage) {
 
 // Only Chromium can simulate an input method.
 func TestBrowserFormattedEditorComposition(t *testing.T) {
+	t.Parallel()
 	b := webtest.Start(t)
 	p := openEditorPage(t, b.Driver(), stafftest.NewLive(t))
 	compose := func(stages ...string) {

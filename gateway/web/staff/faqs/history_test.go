@@ -133,6 +133,7 @@ func TestDeletedFAQs(t *testing.T) {
 }
 
 func TestBrowserRestoreFAQVersion(t *testing.T) {
+	t.Parallel()
 	axe := webtest.Axe(t)
 	l := stafftest.NewLive(t)
 	saveTestFAQ(l.Library, desk.FAQ{Slug: "wifi", Question: "Code?", Answer: "It is \"1234\".\n\n- Ask", State: desk.FAQStaffOnly})
@@ -163,6 +164,7 @@ func TestBrowserRestoreFAQVersion(t *testing.T) {
 }
 
 func TestBrowserRestoreFAQVersionOverKeptDraft(t *testing.T) {
+	t.Parallel()
 	s := openStoredFAQ(t, desk.FAQPublished)
 	s.Live.AdvanceClock(time.Minute)
 	storeFAQ(s.Live.Library, "Current", desk.FAQPublished)

@@ -10,6 +10,7 @@ import (
 )
 
 func TestBrowserFAQListBesideAChat(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	v.Do("lena", &desk.SetFAQ{FAQ: desk.FAQ{Slug: "renew", Question: "How do I renew a book?", Answer: "On your account page.", State: desk.FAQPublished}, New: true})
 	v.Do("lena", &desk.ClaimChat{Chat: v.OpenChat("p1", "Mia", "Can I renew?")})

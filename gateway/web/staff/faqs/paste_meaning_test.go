@@ -37,6 +37,7 @@ func pastedAnswer(s *stafftest.Screen, source, plain string) string {
 }
 
 func TestBrowserPastedNumbersAndComments(t *testing.T) {
+	t.Parallel()
 	const (
 		mark = `<span class=MsoCommentReference><a class=msocomanchor href="#_msocom_1">[AL1]</a>` +
 			`<span style="mso-special-character:comment">&nbsp;</span></span>`
@@ -83,6 +84,7 @@ func TestBrowserPastedNumbersAndComments(t *testing.T) {
 }
 
 func TestBrowserPastedFAQKeepsLayout(t *testing.T) {
+	t.Parallel()
 	s := openFAQEditor(t, stafftest.NewLive(t))
 	wordItem := func(label, text string) string {
 		return `<p style="mso-list:l0 level1 lfo1"><span style="mso-list:Ignore">` + label + `</span>` + text + `</p>`
@@ -177,6 +179,7 @@ func shownNumbers(n *html.Node) (found []string) {
 }
 
 func TestBrowserPastedListsKeepTheirNumbers(t *testing.T) {
+	t.Parallel()
 	s := openFAQEditor(t, stafftest.NewLive(t))
 	random := rand.New(rand.NewPCG(3, 4))
 

@@ -51,6 +51,7 @@ func paste(s *stafftest.Screen, html, plain string) bool {
 }
 
 func TestBrowserPastedFAQKeepsFormatting(t *testing.T) {
+	t.Parallel()
 	s := openFAQEditor(t, stafftest.NewLive(t))
 
 	const word = "<h2>Laptop loans</h2><p>Keep one for six hours, <strong>not overnight:</strong> see <em>Terms</em>.</p>" +
@@ -106,6 +107,7 @@ func TestBrowserPastedFAQKeepsFormatting(t *testing.T) {
 }
 
 func TestBrowserPastedReplyHasNoRevisionsOrMarkdown(t *testing.T) {
+	t.Parallel()
 	l := stafftest.NewLive(t)
 	s := stafftest.NewScreen(t, l)
 	s.SignIn("lena")
@@ -129,6 +131,7 @@ func TestBrowserPastedReplyHasNoRevisionsOrMarkdown(t *testing.T) {
 
 // However styles overlap with words and punctuation, readers see the pasted characters and no others.
 func TestBrowserPastedEmphasisShowsNoMarkers(t *testing.T) {
+	t.Parallel()
 	s := openFAQEditor(t, stafftest.NewLive(t))
 	pieces := []string{"a", "Bc", "كتب", "请", "7", " ", " ", ": ", ".", "(", ")", `"`, "*", "_", "~", `\`, "#", "`", "&", "<"}
 	tags := regexp.MustCompile(`</?(p|strong|em|del)>`)
@@ -168,6 +171,7 @@ func TestBrowserPastedEmphasisShowsNoMarkers(t *testing.T) {
 }
 
 func TestBrowserPastedFAQKeepsStructure(t *testing.T) {
+	t.Parallel()
 	s := openFAQEditor(t, stafftest.NewLive(t))
 
 	for html, want := range map[string]string{

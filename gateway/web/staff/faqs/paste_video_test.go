@@ -12,6 +12,7 @@ import (
 )
 
 func TestBrowserPastedVideosBecomeLinks(t *testing.T) {
+	t.Parallel()
 	const (
 		player = "https://www.youtube.com/embed"
 		watch  = "https://www.youtube.com/watch?v=aB-c_1"

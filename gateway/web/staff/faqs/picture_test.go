@@ -38,6 +38,7 @@ func TestPictureInAnAnswer(t *testing.T) {
 
 // Dropping an image on the FAQ editor asks for its description, uploads it and inserts its Markdown.
 func TestBrowserPictureInAnAnswer(t *testing.T) {
+	t.Parallel()
 	b := stafftest.NewScreen(t, stafftest.NewLive(t))
 	b.SignIn("lena")
 	b.Open("/faqs/new")

@@ -151,6 +151,7 @@ func TestFailedSearchesArePaginated(t *testing.T) {
 
 // The FAQ and synonym pages are accessible, and a phrasing can be added and undone by keyboard.
 func TestBrowserFAQPages(t *testing.T) {
+	t.Parallel()
 	axe := webtest.Axe(t)
 	v := stafftest.NewLive(t, withFAQSearch("borrow", "renew"))
 	for slug, question := range map[string]string{"borrow": "How many books can I borrow?", "renew": "How do I renew a loan?"} {

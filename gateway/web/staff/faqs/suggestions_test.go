@@ -97,6 +97,7 @@ func TestSuggestionPreselectsOnlyLikelyFAQ(t *testing.T) {
 }
 
 func TestBrowserSuggestionsByKeyboard(t *testing.T) {
+	t.Parallel()
 	axe := webtest.Axe(t)
 	v := stafftest.NewLive(t, withFAQSearch("renew"))
 	addSuggestions(v.Library)
@@ -138,6 +139,7 @@ func TestBrowserSuggestionsByKeyboard(t *testing.T) {
 }
 
 func TestBrowserDraftFromSuggestionNeedsConfirmation(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, withFAQSearch("renew"))
 	addSuggestions(v.Library)
 	s := stafftest.NewScreen(t, v)

@@ -142,6 +142,7 @@ func TestFeatureFAQs(t *testing.T) {
 }
 
 func TestBrowserNewTopicOnEnter(t *testing.T) {
+	t.Parallel()
 	l := stafftest.NewLive(t)
 	saveTestFAQ(l.Library, desk.FAQ{Slug: "fees"})
 
@@ -157,6 +158,7 @@ func TestBrowserNewTopicOnEnter(t *testing.T) {
 }
 
 func TestBrowserRenameTopicSelectsItsName(t *testing.T) {
+	t.Parallel()
 	l := stafftest.NewLive(t)
 	saveTestFAQ(l.Library, desk.FAQ{Slug: "fees", Topics: []string{"Fines"}})
 
@@ -172,6 +174,7 @@ func TestBrowserRenameTopicSelectsItsName(t *testing.T) {
 }
 
 func TestBrowserDeletedFAQsAndBrokenLinks(t *testing.T) {
+	t.Parallel()
 	axe := webtest.Axe(t)
 	l := stafftest.NewLive(t)
 	saveTestFAQ(l.Library, desk.FAQ{Slug: "fees", Answer: "See [the kiln](/faq/kiln) and [the loom](/faq/loom)."})

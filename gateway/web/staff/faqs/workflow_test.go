@@ -140,6 +140,7 @@ func TestFAQImportPreviewListsPictures(t *testing.T) {
 }
 
 func TestBrowserFAQBulkActions(t *testing.T) {
+	t.Parallel()
 	l := stafftest.NewLive(t)
 	l.Do("lena", &desk.SetFAQ{FAQ: desk.FAQ{Slug: "fees", Question: "Fees?", Answer: "No.", State: desk.FAQPublished}})
 

@@ -56,6 +56,7 @@ func TestRotaCalendar(t *testing.T) {
 }
 
 func TestBrowserRotaCalendar(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	planWeek(v.Library)
 	s := stafftest.NewScreen(t, v)
@@ -101,6 +102,7 @@ func TestBrowserRotaCalendar(t *testing.T) {
 }
 
 func TestBrowserGapsBesideAbsentStaff(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	planWeek(v.Library)
 	v.Do("ana", &desk.SetOutOfOffice{OutOfOffice: desk.OutOfOffice{Until: desktest.Start.Add((3*24 - 10) * time.Hour)}})

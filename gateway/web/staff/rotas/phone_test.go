@@ -10,6 +10,7 @@ import (
 )
 
 func TestBrowserRotaStartsAtTodayOnPhones(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	for v.Store.Now().Std().Weekday() != time.Tuesday {
 		v.AdvanceClock(24 * time.Hour)

@@ -124,6 +124,7 @@ func TestRotaPreview(t *testing.T) {
 
 // The rota preview updates as the form is filled in.
 func TestBrowserRotaPreview(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	v.DoAsAdmin(&desk.SetDepartment{Department: desk.Department{
 		ID:      "reference",
@@ -224,6 +225,7 @@ func TestRotaImportKeepsEarlierShifts(t *testing.T) {
 
 // The Chats page lists the user's shifts and updates when the rota changes.
 func TestBrowserBoardTellsOfShifts(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	v.DoAsAdmin(&desk.SetDepartment{Department: desk.Department{
 		ID:      "reference",

@@ -170,6 +170,7 @@ func TestConfirmMailbox(t *testing.T) {
 }
 
 func TestBrowserMailAccounts(t *testing.T) {
+	t.Parallel()
 	var l *stafftest.Live
 	p := &stafftest.FakeMailProvider{}
 	l = stafftest.NewLive(t, withProvider(p))

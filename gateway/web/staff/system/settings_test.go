@@ -91,6 +91,7 @@ func TestSettingsReferLeadsToAdmins(t *testing.T) {
 
 // The Settings page filters as you type, and Sign out stays visible in a short window.
 func TestBrowserSettings(t *testing.T) {
+	t.Parallel()
 	s := stafftest.NewScreen(t, stafftest.NewLive(t))
 	s.SignIn("rosa")
 	s.Click(`#nav a[href="/settings"]`)

@@ -51,6 +51,7 @@ func TestSetupOfXMPP(t *testing.T) {
 }
 
 func TestBrowserNewDepartmentLeadsToHoursAndMembers(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	s := stafftest.NewScreen(t, v)
 	s.SignIn("rosa")

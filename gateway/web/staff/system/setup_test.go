@@ -60,6 +60,7 @@ func (newNode) Nodes(context.Context) (adminops.ClusterStatus, error) {
 
 // The setup checklist updates live, and its last step opens the Chats page and the patron's chat page.
 func TestBrowserSetup(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, func(_ *session.Config, d *staff.Deps) { d.Admin.Cluster = newNode{} })
 	s := stafftest.NewScreen(t, v)
 	s.Inject(webtest.Axe(t))

@@ -42,6 +42,7 @@ func TestWebhooksPage(t *testing.T) {
 
 // The Webhooks, API keys and Statistics pages are accessible and fit both wide and narrow windows.
 func TestBrowserWebhooks(t *testing.T) {
+	t.Parallel()
 	axe := webtest.Axe(t)
 	v := stafftest.NewLive(t)
 	for id, kind := range map[string]desk.WebhookKind{"library.example": desk.WebhookJSON, "teams": desk.WebhookTeams, "ntfy": desk.WebhookNtfy} {

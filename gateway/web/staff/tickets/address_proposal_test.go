@@ -92,6 +92,7 @@ func TestAddressNoticesAreTrue(t *testing.T) {
 }
 
 func TestBrowserAcceptsProposedAddress(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	chat, n, _ := proposeAddress(v.Library)
 	s := openAtLaptopSize(t, v, stafftest.TicketURL(n))

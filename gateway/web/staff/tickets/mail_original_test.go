@@ -52,6 +52,7 @@ func (pictured) Attachment(_ context.Context, _ string, _ int, w io.Writer) erro
 
 // The original email view shows inline images in place, without horizontal scrolling.
 func TestBrowserOriginal(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, func(_ *session.Config, d *staff.Deps) { d.Tickets.Originals = pictured{} })
 	r := v.Do("", &desk.IngestMail{
 		Group:      "reference",

@@ -12,6 +12,7 @@ import (
 )
 
 func TestBrowserShowsTrimmedText(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	n := v.Do("", &desk.IngestMail{
 		Group: "reference", Department: "reference", DedupeKey: "trimmed", Kind: desk.MailHuman, Auth: desk.AuthPass,

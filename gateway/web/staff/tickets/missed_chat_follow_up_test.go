@@ -128,6 +128,7 @@ func TestFollowUpEmailIsEditable(t *testing.T) {
 }
 
 func TestBrowserHoldingReplyAndTypedEmail(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	v.As("ana").PostBlankAndFollow("/replies", "name", "stacks", "text", "Off to the stacks, {name}!", "holding", "1")
 	n := v.OpenChat("p1", "Mia", "Is it in? I am mia@uni.example.")

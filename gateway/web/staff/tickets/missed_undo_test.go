@@ -17,6 +17,7 @@ import (
 )
 
 func TestBrowserDismissAndUndo(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	v.OpenMissedChat("p1", "", "Anyone there?")
 	s := stafftest.NewScreen(t, v)

@@ -20,6 +20,7 @@ func TestEmailLibraryIsOnlyInTheDemo(t *testing.T) {
 }
 
 func TestBrowserEmailLibraryKeepsARejectedMessage(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, func(_ *session.Config, d *staff.Deps) {
 		d.Tickets.EmailLibrary = func(context.Context, tickets.DemoEmail) error { return errors.New("452 too many messages") }
 	})

@@ -63,6 +63,7 @@ func TestNobodyIsLookedUpWithoutADirectory(t *testing.T) {
 }
 
 func TestBrowserWrongPerson(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	n := v.OpenMissedChat("p1", "Mia", "Why is my card blocked?")
 	ticket := v.Do("ana", &desk.ContactPatron{Chat: n, Name: "Mia", Email: "mia@example.org"}).Ticket
@@ -77,6 +78,7 @@ func TestBrowserWrongPerson(t *testing.T) {
 }
 
 func TestBrowserMisspeltAddressHint(t *testing.T) {
+	t.Parallel()
 	s := stafftest.NewScreen(t, stafftest.NewLive(t))
 	s.SignIn("ana")
 	s.Open("/tickets/new")

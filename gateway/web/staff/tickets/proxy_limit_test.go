@@ -15,6 +15,7 @@ import (
 )
 
 func TestBrowserAttachmentOverProxyLimit(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	page := stafftest.TicketURL(v.OpenTicket("Is there a map?", "mia@patron.example"))
 

@@ -161,6 +161,7 @@ func TestSettingsSearchFindsCustomFields(t *testing.T) {
 
 // A second click in the same place must not record a different channel.
 func TestBrowserRecordingKeepsTilesInPlace(t *testing.T) {
+	t.Parallel()
 	l := stafftest.NewLive(t)
 	maps := desk.Department{ID: "maps", Name: "Maps"}
 	for i := range 24 {
@@ -182,6 +183,7 @@ func TestBrowserRecordingKeepsTilesInPlace(t *testing.T) {
 }
 
 func TestBrowserFieldEditorWarnsOfUnsavedInput(t *testing.T) {
+	t.Parallel()
 	s := stafftest.NewScreen(t, stafftest.NewLive(t))
 	s.SignIn("lena")
 	s.Open(stafftest.ReferenceFields)

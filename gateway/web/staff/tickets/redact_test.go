@@ -15,6 +15,7 @@ import (
 // Staff can redact their own last message by command or dialog, without removing the patron's newer
 // one.
 func TestBrowserRedactsTheLineThatWasMeant(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	n := v.OpenChat("p1", "Gita", "Is my book there?")
 	v.Do("ana", &desk.ClaimChat{Chat: n})
@@ -43,6 +44,7 @@ func TestBrowserRedactsTheLineThatWasMeant(t *testing.T) {
 }
 
 func TestBrowserPreviewsRedaction(t *testing.T) {
+	t.Parallel()
 	const text = "Ed returned the damaged book on Monday, but the catalogue still lists it as a loan to Ed."
 	v := stafftest.NewLive(t)
 	n := v.OpenChat("p1", "Gita", text)
@@ -93,6 +95,7 @@ func TestBrowserPreviewsRedaction(t *testing.T) {
 }
 
 func TestBrowserLimitsRedactionToOneTicket(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	n := v.OpenTicket("My PIN is 8841", "gita@example.org")
 	v.Do("ana", &desk.MergeTickets{Ticket: v.OpenTicket("Is room 8841 free?", "bo@example.org"), Into: n})
@@ -111,6 +114,7 @@ func TestBrowserLimitsRedactionToOneTicket(t *testing.T) {
 }
 
 func TestBrowserNamesSoleOriginals(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	n := v.Do("", &desk.IngestMail{
 		Group: "reference", Department: "reference", DedupeKey: "long", Kind: desk.MailHuman, Auth: desk.AuthPass,

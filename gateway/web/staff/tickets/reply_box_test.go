@@ -98,6 +98,7 @@ func openAtLaptopSize(t *testing.T, v *stafftest.Live, path string) *stafftest.S
 }
 
 func TestBrowserReplyBoxShowsItsContents(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	n := reportBrokenLink(v.Library)
 	var files []string
@@ -136,6 +137,7 @@ func TestBrowserReplyBoxShowsItsContents(t *testing.T) {
 }
 
 func TestBrowserUndoReopensTheForwardForm(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	n := reportBrokenLink(v.Library)
 	s := openAtLaptopSize(t, v, stafftest.TicketURL(n)+"?forward=new")
@@ -157,6 +159,7 @@ func TestBrowserUndoReopensTheForwardForm(t *testing.T) {
 }
 
 func TestBrowserCreateTicketKeepsItsDraft(t *testing.T) {
+	t.Parallel()
 	s := openAtLaptopSize(t, stafftest.NewLive(t), "/tickets/new")
 	s.TypeIn("#text", "Is there a map?")
 	s.TypeIn("#email", "mia@patron.example")
@@ -175,6 +178,7 @@ func TestBrowserCreateTicketKeepsItsDraft(t *testing.T) {
 }
 
 func TestBrowserPasteKeepsLinksAndNumbers(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	s := openAtLaptopSize(t, v, stafftest.TicketURL(v.OpenTicket("How?", "mia@patron.example"))+"?write=reply")
 	paste := func(html, want string) {
@@ -195,6 +199,7 @@ func TestBrowserPasteKeepsLinksAndNumbers(t *testing.T) {
 }
 
 func TestBrowserReplyNamesItsRecipientsOnce(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	n := v.OpenTicket("May I renew?", "mia@x.test")
 	s := openAtLaptopSize(t, v, stafftest.TicketURL(n))

@@ -64,6 +64,7 @@ func TestBotAsksAndConfirmsWhetherAnswered(t *testing.T) {
 }
 
 func TestBrowserAnswerCheck(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	openAskingTicket(v.Library)
 	s := openAtLaptopSize(t, v, "/tickets?whose=mine")
@@ -82,6 +83,7 @@ func TestBrowserAnswerCheck(t *testing.T) {
 }
 
 func TestBrowserSendButtons(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	saveHoldingReply(v.Library)
 	s := openAtLaptopSize(t, v, stafftest.TicketURL(v.OpenTicket("The lift is broken", "mia@patron.example"))+"?write=reply")
@@ -120,6 +122,7 @@ func TestBrowserSendButtons(t *testing.T) {
 }
 
 func TestBrowserRewrittenHoldingReply(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	saveHoldingReply(v.Library)
 	n := v.OpenTicket("The lift is broken", "mia@patron.example")

@@ -91,6 +91,7 @@ func TestMergeShowsDifferentPatronsFirst(t *testing.T) {
 }
 
 func TestBrowserChoosesAmongMergedPatrons(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	askAs(v.Library, "Cat", "Outage")
 	askAs(v.Library, "Dan", "Fees")

@@ -58,6 +58,7 @@ func TestSupersededNewTicketIsNotCreated(t *testing.T) {
 }
 
 func TestBrowserOlderTabKeepsOnlyItsUnsavedEdits(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	at := stafftest.TicketURL(reportBrokenLink(v.Library))
 	older := openAtLaptopSize(t, v, at)

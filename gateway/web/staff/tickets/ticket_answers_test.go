@@ -13,6 +13,7 @@ import (
 
 // Choosing an FAQ appends its answer to the ticket's draft reply.
 func TestBrowserTicketAnswers(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	n := v.OpenTicket("Can I renew this?", "mia@patron.example")
 	s := stafftest.NewScreen(t, v)

@@ -68,6 +68,7 @@ func TestMergeOffersPatronsOtherTickets(t *testing.T) {
 }
 
 func TestBrowserBulkKeepsSelection(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	v.OpenTicket("Parking", "jo@example.org")
 	s := stafftest.NewScreen(t, v)

@@ -69,6 +69,7 @@ func TestNewTicketWithFilesAndCc(t *testing.T) {
 }
 
 func TestBrowserNewTicket(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, stafftest.WithDirectory)
 	v.Do("lena", &desk.SetSavedReply{SavedReply: desk.SavedReply{Name: "map", Text: "Dear {name}, the map is attached."}})
 	v.OpenTicket("Do you have the tithe maps for the northern parishes?", "mia@example.org")

@@ -112,6 +112,7 @@ func waitForDraft(v *stafftest.Live, account string, ticket uint64, text string)
 
 // Colleagues see who is writing a reply, on both the ticket and the list, until it is sent.
 func TestBrowserWriting(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	n := v.OpenTicket("May I renew?", "a@example.org")
 	ana := stafftest.NewScreen(t, v)
@@ -145,6 +146,7 @@ func TestBrowserWriting(t *testing.T) {
 // A draft survives navigation, sign-out, an accidental Discard and edits in another window. Another
 // user in the same browser cannot save or send it.
 func TestBrowserKeepsDrafts(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	n := v.OpenTicket("May I renew?", "a@example.org")
 	s := stafftest.NewScreen(t, v)

@@ -81,6 +81,7 @@ func TestTicketFilesWithoutJavaScript(t *testing.T) {
 
 // Attachments can be chosen, pasted and removed. Sending waits for uploads in progress.
 func TestBrowserTicketFiles(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	n := v.OpenTicket("Is there a map?", "mia@patron.example")
 	s := stafftest.NewScreen(t, v)

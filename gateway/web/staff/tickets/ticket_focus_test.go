@@ -13,6 +13,7 @@ import (
 
 // Only the user puts the cursor into a reply, so text that they go on typing is never emailed.
 func TestBrowserActionsKeepTheCursorOutOfTheReply(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	s := openAtLaptopSize(t, v, stafftest.TicketURL(v.OpenTicket("Fines", "mia@patron.example"))+"?write=reply")
 	s.TypeIn("#text", "Dear Mia,")
@@ -37,6 +38,7 @@ func TestBrowserActionsKeepTheCursorOutOfTheReply(t *testing.T) {
 }
 
 func TestBrowserReplyStartsSmallAndGrows(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	s := openAtLaptopSize(t, v, stafftest.TicketURL(v.OpenTicket("Fines", "mia@patron.example"))+"?write=reply")
 	s.WaitFor(`$("#text").offsetHeight < 64 && $("#messages").offsetHeight > $(".composer").offsetHeight`)

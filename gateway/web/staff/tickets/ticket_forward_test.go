@@ -162,6 +162,7 @@ func TestQuoteCheckbox(t *testing.T) {
 }
 
 func TestBrowserForwardsATicket(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	n := v.IngestPatronMail("1", "Hi, whenever I sign in from home I get “Error 403, missing affiliation”. I need an article by Friday.")
 	s := stafftest.NewScreen(t, v)

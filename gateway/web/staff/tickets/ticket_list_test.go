@@ -91,6 +91,7 @@ func TestListOfTickets(t *testing.T) {
 
 // Staff can reply, close without a reply and move to the next ticket, by mouse or by keyboard.
 func TestBrowserMorningOfTickets(t *testing.T) {
+	t.Parallel()
 	for _, keys := range []bool{false, true} {
 		t.Run(map[bool]string{false: "mouse", true: "keyboard"}[keys], func(t *testing.T) {
 			t.Parallel()

@@ -76,6 +76,7 @@ func pastePicture(s *stafftest.Screen, field string) {
 }
 
 func TestBrowserFormatsAndUnsendsAReply(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t, withPictures)
 	n := ingestPicturedMail(v.Library, desk.AuthPass)
 	forward := v.Do("ana", &desk.ForwardTicket{Ticket: n, To: []string{serviceDesk}, Text: "Could you check her account?"})
@@ -120,6 +121,7 @@ func TestBrowserFormatsAndUnsendsAReply(t *testing.T) {
 }
 
 func TestBrowserTicketUpdatesLive(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	n := v.IngestPatronMail("1", strings.Repeat("A long question.\n", 100))
 	followUp := func(text string) { v.IngestPatronMail(text, text, desk.MailCandidate{Kind: desk.ByToken, Ticket: n}) }
@@ -155,6 +157,7 @@ func TestBrowserTicketUpdatesLive(t *testing.T) {
 }
 
 func TestBrowserConfirmationEndsWithTheUndoPeriod(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	n := v.IngestPatronMail("1", "May I renew?")
 	s := stafftest.NewScreen(t, v)
@@ -171,6 +174,7 @@ func TestBrowserConfirmationEndsWithTheUndoPeriod(t *testing.T) {
 }
 
 func TestBrowserTicketListUpdatesLive(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	v.DoAsAdmin(&desk.SetDepartment{Department: desk.Department{ID: "archive", Name: "Archive"}})
 	s := stafftest.NewScreen(t, v)

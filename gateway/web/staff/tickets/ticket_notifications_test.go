@@ -38,6 +38,7 @@ func TestWaitingTicketsAreCounted(t *testing.T) {
 
 // A patron's reply updates the menu's ticket count and notifies the assignee without a reload.
 func TestBrowserNotifiesOfTicketReply(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	s := stafftest.NewScreen(t, v)
 	s.SignIn("ana")

@@ -134,6 +134,7 @@ func TestUndoDoesNotCloseUnansweredTicket(t *testing.T) {
 // Ticket property menus restore focus, and a change can be undone by keyboard without losing an
 // attachment. Enter in the reason field selects no assignee.
 func TestBrowserTicketValues(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	n := v.OpenTicket("Is there a map?", "mia@patron.example")
 	s := stafftest.NewScreen(t, v)

@@ -112,6 +112,7 @@ func TestTicketHistoryNeedsVerifiedAddress(t *testing.T) {
 // TestBrowserTicketReplyBox checks that a long thread leaves the reply box in view, that a note is
 // separate from the reply, and that the side panel can be reached on a phone.
 func TestBrowserTicketReplyBox(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	n := v.IngestPatronMail("1", strings.Repeat("A long question.\n", 100))
 	s := stafftest.NewScreen(t, v)

@@ -22,6 +22,7 @@ func TestLastYearsMessageHasTimeOfDay(t *testing.T) {
 }
 
 func TestBrowserWaitingTimesAdvance(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	v.IngestPatronMail("1", "May I renew?")
 	s := stafftest.NewScreen(t, v)
@@ -44,6 +45,7 @@ func TestBrowserWaitingTimesAdvance(t *testing.T) {
 }
 
 func TestBrowserPrintedTicketHasValuesAndDates(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	n := v.IngestPatronMail("1", "May I renew?")
 	s := stafftest.NewScreen(t, v)

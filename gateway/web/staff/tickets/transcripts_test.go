@@ -48,6 +48,7 @@ func TestTranscriptList(t *testing.T) {
 }
 
 func TestBrowserTranscriptPreviewHighlightsAndAudits(t *testing.T) {
+	t.Parallel()
 	excerpt := desk.Excerpt{Text: "map", Highlights: []desk.Highlight{{End: 3}}}
 	searcher := &stafftest.FakeSearcher{Found: desk.SearchResults{Total: 1, Hits: []desk.SearchHit{{Number: 1, Text: excerpt}}}}
 	v := stafftest.NewLive(t, func(_ *session.Config, d *staff.Deps) { d.Tickets.Searcher = searcher })
@@ -69,6 +70,7 @@ func TestBrowserTranscriptPreviewHighlightsAndAudits(t *testing.T) {
 }
 
 func TestBrowserTranscriptFiltersOnPhone(t *testing.T) {
+	t.Parallel()
 	searcher := &stafftest.FakeSearcher{Found: desk.SearchResults{Total: 1, Hits: []desk.SearchHit{{Number: 1}}}}
 	v := stafftest.NewLive(t, func(_ *session.Config, d *staff.Deps) { d.Tickets.Searcher = searcher })
 	v.OpenChat("p1", "Ida", "Where are the maps?")

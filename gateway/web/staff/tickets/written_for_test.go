@@ -10,6 +10,7 @@ import (
 )
 
 func TestBrowserDraftForAnotherPatronNeedsAChoice(t *testing.T) {
+	t.Parallel()
 	v := stafftest.NewLive(t)
 	root := v.IngestPatronMail("1", "Is there a scan?")
 	part := v.IngestPatronMail("2", "What do I owe?")
