@@ -268,7 +268,10 @@ func (b *batch) addChat(r desk.Reader, number uint64) error {
 	whole.details = chatDetails(r, chat)
 	files := make([]string, len(messages))
 	redacted := anyRedacted(chat, messages) || slices.ContainsFunc(detailTexts(whole.details), desk.HasRedaction)
-	metadata := withAuthors(chatMetadata(chat), messages)
+	metadata := chatMetadata(chat)
+	if chat.EndTime() != 0 { // until then, addMessages adds messages without reading the earlier ones
+		metadata = withAuthors(metadata, messages)
+	}
 	for i, m := range messages {
 		d := messageDoc(metadata, m)
 		d.hint = whole.hint
