@@ -201,9 +201,11 @@ func dumpRows(src desk.ReadTx) map[desksim.Row][]byte {
 }
 
 // diffRows compares two desks' records. It leaves out the events, whose order depends on when the
-// sweeps run, and the digest, which includes them.
+// sweeps run, and their count and digest: the last release raises the level twice, and Migrate once.
 func diffRows(t *testing.T, want, got map[desksim.Row][]byte) (diff string) {
-	ignoreDigest := cmp.FilterPath(func(p cmp.Path) bool { return p.String() == "Sum" }, cmp.Ignore())
+	ignoreEventTotals := cmp.FilterPath(func(p cmp.Path) bool {
+		return p.Index(-2).Type() != nil && p.Index(-2).Type().Name() == "meta" && (p.String() == "Sum" || p.String() == "Seq")
+	}, cmp.Ignore())
 
 	rows := maps.Clone(want)
 	maps.Copy(rows, got)
@@ -211,7 +213,7 @@ func diffRows(t *testing.T, want, got map[desksim.Row][]byte) (diff string) {
 		if bytes.Equal(want[row], got[row]) {
 			continue
 		}
-		if d := cmp.Diff(result{Writes: want}.record(t, row), result{Writes: got}.record(t, row), compareUnexported, ignoreDigest); d != "" {
+		if d := cmp.Diff(result{Writes: want}.record(t, row), result{Writes: got}.record(t, row), compareUnexported, ignoreEventTotals); d != "" {
 			diff += fmt.Sprintf("%s %q:\n%s", row.Table, row.Key, d)
 		}
 	}

@@ -256,11 +256,26 @@ func TestConversionAcceptsRefusalAfterKill(t *testing.T) {
 	}
 }
 
-// The log of a young desk of 0.16.0 begins below Floor, so a newer node cannot replay it.
-func TestJoinWaitsUntilYoungDeskIsUpgraded(t *testing.T) {
+func TestJoinDeskOfLastRelease(t *testing.T) {
 	testenv.Integration(t)
 	t.Parallel()
 	d := newOldDesk(t, compat.LastRelease, 1)
+	joiner := (&trial{rig: d.rig}).newcomer("late")
+	if output, err := testenv.Command(d.current, joiner.words...).CombinedOutput(); err != nil {
+		t.Fatalf("join: %v\n%s", err, output)
+	}
+
+	d.nodes = append(d.nodes, joiner.as)
+	d.serveWith(d.current, 1)
+	d.assertWhole(0, 1)
+	d.upgrade()
+}
+
+// The log of a young desk of 0.15.0 begins below Floor, so a newer node cannot replay it.
+func TestJoinWaitsUntilYoungDeskIsUpgraded(t *testing.T) {
+	testenv.Integration(t)
+	t.Parallel()
+	d := newOldDesk(t, compat.FifteenthRelease, 1)
 	joiner := (&trial{rig: d.rig}).newcomer("late")
 
 	output := &watched{want: "Waiting for an up-to-date copy", seen: make(chan struct{})}

@@ -34,7 +34,7 @@ func newSweepRig(t *testing.T, nodes int, program string) *sweepRig {
 		"--set", "mail.imap_user=desk", "--set", "mail.imap_password_file="+password)}
 }
 
-func mustSucceed(t *testing.T, err error) {
+func mustSucceed(t testing.TB, err error) {
 	t.Helper()
 	if err != nil {
 		t.Fatal(err)
