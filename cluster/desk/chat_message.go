@@ -181,11 +181,6 @@ func (s *state) addStaffChatMessage(x *PostChatMessage) (Result, error) {
 	return result, nil
 }
 
-// addPatronText adds a text message from the patron.
-func (s *state) addPatronText(chat *Chat, id, text string) (Result, error) {
-	return s.addPatronMessage(chat, ChatMessage{Kind: TextMessage, ID: id, Text: text})
-}
-
 // addPatronMessage adds a message by the patron. It reopens a chat that was missed or closed recently.
 func (s *state) addPatronMessage(chat *Chat, m ChatMessage) (Result, error) {
 	if chat.State == Closed {

@@ -41,7 +41,7 @@ type testDesk struct {
 	hold     *atomic.Pointer[chan struct{}] // uploads wait until it is closed
 	held     *atomic.Int32                  // how many of them wait
 	post     *fakeMailer
-	outage   outage
+	outage   *outage
 	services []*Service
 	urls     []string
 
@@ -80,6 +80,7 @@ func newLibraryStore(t testing.TB, o options) *desktest.Store {
 func newTestDesk(t testing.TB, o options) *testDesk {
 	t.Helper()
 	h := &testDesk{
+		outage:   new(outage),
 		t:        t,
 		store:    newLibraryStore(t, o),
 		hints:    &localHints{},

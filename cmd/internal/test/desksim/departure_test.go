@@ -21,7 +21,7 @@ var referenceNames = []string{"Account", "Assignee", "By", "Department", "Depart
 
 // notReferences are fields that only look like references, by name or by their simulated values.
 var notReferences = []string{
-	"Department.Name", "Staff.Name", "Staff.PublicName", "Identity.Subject", "Namesake.Subject",
+	"Department.Name", "Staff.Name", "Staff.PublicName", "Identity.Subject", "UsernameConflict.Subject",
 	"MailAccount.ID", "MailAccount.User", "MailAccount.RelayUser", "MailIn.Group", "mailID.Group",
 	"MailSecret.Account", "MailAccountStatus.Account", "MailTestResult.Account", "MailObservations.Account",
 }

@@ -45,7 +45,7 @@ func readingLists() []readingList {
 		{"Delivering a chat message", []step{
 			{"gateway/web/widget", "Service.postMessage Service.post", "-", "The chat has been opened (`chat.go` in `cluster/desk`), has rung (`chat_ring.go`) and has been claimed (`chat_claim.go`). The patron's next message arrives by POST or WebSocket. Its client-generated ID is the idempotency key, so retries are safe."},
 			{"gateway/web/widget", "Service.commit", "", "`PostChatMessage` is committed as above. Only then does the page show its ✓."},
-			{"cluster/desk", "PostChatMessage.apply state.addPatronText state.addPatronMessage state.addChatMessage", "PostChatMessage", "The message is stored, reopening the chat if needed. A `ChatMessagePosted` event refers to it; events never carry text."},
+			{"cluster/desk", "PostChatMessage.apply state.addPatronMessage state.addChatMessage", "PostChatMessage", "The message is stored, reopening the chat if needed. A `ChatMessagePosted` event refers to it; events never carry text."},
 			{"gateway/notify/dispatch", "Dispatcher.Run Dispatcher.dispatch", "-", "Each node dispatches the event to the affected staff who are signed in there."},
 			{"gateway/xmpp/router", "member.HandleEvents member.handle", "", "The event's kind selects the handler."},
 			{"gateway/xmpp/router", "member.deliverMessage", "", "The message text is read from the store."},
