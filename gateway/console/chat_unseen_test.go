@@ -76,4 +76,13 @@ func TestPreviousLevelPromisesOnlyWhatItDoes(t *testing.T) {
 
 	sr.assertTalk("sally@1: !email none", "only once all nodes are upgraded")
 	sr.assertTalk("Mia leaves 1", "Your reply will be emailed to mia@example.org.")
+
+	sr.assertTalk("sally@1: !ticket", "is now ticket 2")
+	quote, err := desk.Read(t.Context(), sr.s, desk.StaffActor("sally", ""), func(r desk.Reader) (*desk.Quote, error) {
+		ticket, err := r.Ticket(2)
+		return r.ProposeQuote(ticket, []string{"mia@example.org"}), err
+	})
+	if quote != nil || err != nil {
+		t.Errorf("got %+v, %v, want no quote of a chat with several messages", quote, err)
+	}
 }

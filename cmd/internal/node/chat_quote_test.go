@@ -23,6 +23,7 @@ func TestEmailedAnswerQuotesEveryQuestion(t *testing.T) {
 	d.advance(2 * time.Minute)
 	sent := d.nextMail(desk.MailAnswer, "No, sorry.", "> Are you open on Sunday?\n> And can I bring my dog Quenby? See [link]")
 	d.assertOmits(sent.Text, "regular", "Hello")
+	d.assertShows(d.staffPage("/tickets/2", nil), "Are you open on Sunday?\nAnd can I bring my dog Quenby? See [link]")
 
 	d.awaitReplies(studentAddress + " sent")
 	d.as("admin", &desk.RedactChatMessage{Chat: p.chat, Word: "Quenby"})

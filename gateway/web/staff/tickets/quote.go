@@ -49,8 +49,8 @@ func readQuote(rd desk.Reader, t *ticketData) *quoteView {
 		Checked: q.Caution == "",
 	}
 	if q.FromChat && strings.Contains(q.Text, "\n") {
-		first, _, _ := strings.Cut(q.Text, "\n")
-		view.Preview = wording.FirstWords(first, previewRunes) + " …"
+		view.Preview = q.Text
+		view.Whole = true
 	}
 	if q.Caution == "" || q.Caution == desk.QuoteUnseen {
 		readers := q.Readers

@@ -361,6 +361,7 @@ export class ChatView {
       if (e.kind === "contact_wanted") {
         this.contactIgnored = false;
         this.contactForm.reset();
+        if (this.address.current) void this.readAddress(); // staff may have removed the one that the field has
       }
       if (e.kind === "closed") this.list.holdLastAnswer();
       if (e.kind === "reopened") this.list.end.release();
