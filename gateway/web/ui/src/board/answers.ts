@@ -132,11 +132,11 @@ export class Answers {
       e.stopPropagation();
       return this.close();
     }
-    const all = [...this.list.querySelectorAll<HTMLElement>(".choice")];
-    if (e.key === "Enter" && e.target === this.query) {
+    if (e.target === this.query && (e.key === "Enter" || e.key === "ArrowDown")) {
       e.preventDefault();
-      return all[0]?.click();
+      return void this.search.first().then((choice: HTMLElement | null): void => (e.key === "Enter" ? choice?.click() : choice?.focus()));
     }
+    const all = [...this.list.querySelectorAll<HTMLElement>(".choice")];
     const step = { ArrowDown: 1, ArrowUp: -1 }[e.key];
     if (!step) return;
     e.preventDefault();

@@ -25,6 +25,7 @@ export interface Draft {
 export interface ChosenFile {
   id: string;
   file: File;
+  heldWith?: string[]; // the IDs of the held messages that it was to go out with
 }
 
 /** A message of the desk, placed after the line with a number. */

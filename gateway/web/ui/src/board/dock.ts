@@ -10,7 +10,7 @@ import { hasAttention, onAttention } from "./attention";
 import { scrolledUp, viewChanged } from "../shared/logend";
 import { keepAwake } from "./awake";
 import { BackGesture } from "./back";
-import { Chat, consoleInput, type FieldName, notePrefix } from "./chat";
+import { Chat, type ChosenFile, consoleInput, type FieldName, notePrefix } from "./chat";
 import { enablesReply } from "./composer";
 import { BoardConnection } from "./connection";
 import { Duty } from "./duty";
@@ -400,7 +400,7 @@ export class Dock {
   private reportUnsentTexts(c: Chat | undefined): void {
     if (!c) return;
 
-    const unsent = [c.texts.reply.trim(), c.ticketDraft].filter(Boolean).join(" · ");
+    const unsent = [c.texts.reply.trim(), c.ticketDraft, ...c.files.map((f: ChosenFile): string => f.file.name)].filter(Boolean).join(" · ");
     if (unsent) reportNotSent(this.notices, c.number, unsent);
     const note: string = c.texts.note.trim();
     if (note) this.notices.add(`Note not saved in chat ${c.number}: “${note}”`, { unsent: true });
@@ -544,6 +544,7 @@ export class Dock {
     const c = this.chat(n);
     const before: Head | null = c.head;
     const fresh: Line[] = c.takeAll(lines, reset);
+    for (const l of fresh) this.pane.lineAdded(c, l);
     const written: Line[] = before ? fresh.filter((l: Line): boolean => l.n > before.lines) : [];
     if (written.some((l: Line): boolean => l.from === "patron")) c.typing = false;
 
@@ -576,6 +577,7 @@ export class Dock {
     const c = this.chats.get(chat);
     const fresh = c ? c.take(l) : true;
     if (c && l.from === "patron") c.typing = false;
+    if (c) this.pane.lineAdded(c, l);
     if (fresh && !l.mine) this.announceLine(chat, l);
     if (chat === this.pane.number) this.pane.draw();
     if (fresh) this.alertIfUnseen(chat, l);

@@ -24,12 +24,13 @@ import { TypedEmails } from "./typedemails";
 import { offerAddresses, syncAddress } from "./ticketform";
 import { dayAndTime, deskNow } from "./time";
 import { drawTimer } from "./timer";
-import { BoardUploads } from "./uploads";
+import { BoardUploads, unsentFiles } from "./uploads";
 import type { Answer, Form, Head, Line, Step, Values } from "./wire";
 import { $, make, setText } from "../shared/dom";
 import { scrolledUp, viewChanged } from "../shared/logend";
 
 const typingMs = 4000;
+const maxExcerpt = 80;
 const hintMs = 60_000; // fallback; the server ends the typing indicator after clocks.typing
 const undoable = ["tag", "close", "release"]; // the desk can take them back for a minute
 const withoutDialog: string[] = ["send", "still", "endwait", "form"]; // the cursor need not wait for these
@@ -45,6 +46,18 @@ function offersWait(c: Chat, h: Head): boolean {
 function repeatsLog(c: Chat, a: Answer): boolean {
   const doneHere = Boolean(a.seq) && a.chat === c.number && c.lines.length > 0;
   return doneHere && ["wait", "claim", "accept", "name"].includes(a.command ?? "");
+}
+
+/** Returns a warning for each thing that only this page has of a chat, and that the patron has not received. */
+function unsentWarnings(c: Chat): string[] {
+  const reply: string = c.texts.reply.trim();
+  const excerpt: string = [...reply].length > maxExcerpt ? `${[...reply].slice(0, maxExcerpt).join("")}…` : reply;
+  const files: string[] = [...c.lostFiles, ...unsentFiles(c)].map((name: string): string => `the file ${name}`);
+  const unsent: string[] = reply ? [`“${excerpt}”`, ...files] : files;
+
+  const warnings: string[] = unsent.length ? [`Not sent yet: ${unsent.join(" and ")}`] : [];
+  if (c.ticketDraft) warnings.push("You started a ticket for this chat, but haven’t created it.");
+  return warnings;
 }
 
 /** Reports whether a chat's Close form has a warning, so that the chat must not be closed without it. */
@@ -278,19 +291,20 @@ export class Pane {
     if (docked) c.filled.set(command, typed);
 
     const leaves = ["close", "transfer", "release"].includes(command);
-    const warning = leaves && c.ticketDraft ? "You started a ticket for this chat, but haven’t created it." : "";
+    this.keep();
+    const warnings: string[] = leaves ? unsentWarnings(c) : [];
 
     this.covered++;
     this.closingOwn = command === "close" && Boolean(c.head?.mine);
     const form = own ?? (await this.link.form(c.number, command));
-    const hasDialog: boolean = typeof form !== "string" && Boolean(docked || own || warning || form.fields.some((f) => f.type !== "fixed" && f.type !== "hidden"));
+    const hasDialog: boolean = typeof form !== "string" && Boolean(docked || own || warnings.length || form.fields.some((f) => f.type !== "fixed" && f.type !== "hidden"));
     if (!hasDialog && !startsReply && c === this.chat && document.activeElement === $("pane-title")) this.home();
 
     let answer: Answer | null = null;
     if (typeof form === "string") c.say(form, true);
     else if (docked) answer = c === this.chat ? await this.fillTicket(c, form, send, typed) : null;
     else if (own) answer = await fill(own, send, {}, c.number);
-    else if (warning) answer = await fill({ ...form, warnings: [...(form.warnings ?? []), warning] }, send, typed, c.number);
+    else if (warnings.length) answer = await fill({ ...form, warnings: [...(form.warnings ?? []), ...warnings] }, send, typed, c.number);
     else answer = await (hasDialog ? fill(form, send, typed, c.number) : send({}));
     this.closingOwn = false;
     this.covered--;
@@ -339,7 +353,8 @@ export class Pane {
     const c = this.chat;
     const bar = $("pane-wrap-up");
     if (!c || bar.ariaBusy) return;
-    const unfinished = c.ticketDraft || c.head?.offer_to || c.head?.held || c.head?.earlier_held;
+    this.keep();
+    const unfinished = unsentWarnings(c).length || c.head?.offer_to || c.head?.held || c.head?.earlier_held;
     if (command === "close" && unfinished) return this.run(command);
 
     this.home();
@@ -401,7 +416,7 @@ export class Pane {
     if (!c) return;
     $("pane-text").focus(); // on a phone the keyboard stays
     const isCommand: boolean = /^\s*[!！]/.test(text);
-    const chosen = isCommand ? [] : [...c.files];
+    const chosen = [...c.files];
     if (!text.trim()) return this.files?.send(c, chosen);
     if (this.files && c.head?.writable && /^\s*[!！]upload\s*$/i.test(text)) {
       this.composer.clear("reply");
@@ -411,8 +426,15 @@ export class Pane {
     this.composer.clear("reply");
     this.types(false);
     if (!isCommand) this.lines.follow(); // that marks messages as read, and !close must still find them unread
-    const posted = await this.deliver(c, { id: newId(), text, field: "reply" }, waiting(), isCommand);
-    if (posted && chosen.length) this.files?.send(c, chosen);
+    const id: string = newId();
+    const a: Answer = await this.deliver(c, { id, text, field: "reply" }, waiting(), isCommand);
+    if (a.held) for (const f of chosen) f.heldWith = [...(f.heldWith ?? []), id];
+    else if (a.posted && !a.note && !isCommand && chosen.length) this.files?.send(c, chosen);
+  }
+
+  /** Takes note of a line that is new to a chat. */
+  lineAdded(c: Chat, l: Line): void {
+    this.files?.sendReleased(c, l);
   }
 
   private async saveNote(): Promise<void> {
@@ -427,7 +449,7 @@ export class Pane {
   }
 
   /** Sends a text and shows it meanwhile. With the same id it is taken once, however often it is sent. */
-  async deliver(c: Chat, draft: Draft, still = () => false, typedCommand: boolean = false): Promise<boolean> {
+  async deliver(c: Chat, draft: Draft, still = () => false, typedCommand: boolean = false): Promise<Answer> {
     const { id, text, field = "reply" } = draft;
     c.drafts.push(draft);
     this.draw();
@@ -447,7 +469,7 @@ export class Pane {
       c.take({ n: a.line, seq: a.seq ?? 0, at: deskNow(), from: "staff", by: "", mine: true, note: isNote, id, text, redacted: false, removable: true });
     }
     this.answered(c, a, still, typedCommand);
-    return a.posted === true && !a.note;
+    return a;
   }
 
   /** Takes the held text into a field. */

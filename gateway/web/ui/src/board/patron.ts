@@ -137,6 +137,10 @@ export class Patron {
       value.textContent = this.known ? this.known[f] || "Not given" : "";
       value.classList.toggle("muted", !this.known?.[f]);
     }
+
+    const cardIsNote: boolean = this.known?.card_field === "";
+    $("patron-card-label").hidden = $("patron-card-value").hidden = cardIsNote;
+    setText($("patron-card-hint"), cardIsNote ? "Added to the chat as an internal note." : "");
   }
 
   private cancel(): void {
@@ -323,11 +327,13 @@ export class Patron {
         if (c === this.chat && !this.beside && a.steps?.length) this.toggle(false);
       }
     }
-    Object.assign(known, { name: name || known.name, email, card });
+    Object.assign(known, { name: name || known.name, email, card: known.card_field ? card : "" });
+    const noted: boolean = changes.some(([command]: [string, Values]): boolean => command === "note");
+    if (noted && c === this.chat && this.card.value.trim() === card) this.card.value = "";
     const since = Object.entries(this.typedIn(c)).filter(([f, value]) => value !== saving[f as Field]);
     if (c === this.chat) this.edit(since.length > 0);
     this.keep(c, Object.fromEntries(since));
-    this.say(c, changes.length ? "Saved." : "Nothing has changed.");
+    this.say(c, noted ? "Saved. The library card is an internal note in the chat." : changes.length ? "Saved." : "Nothing has changed.");
     if (c === this.chat && c.head?.address_notice) void this.read(""); // the ticket may have kept its address
   }
 }

@@ -8,7 +8,7 @@ import { fileProblem, formatSize, isPicture, pastedFiles, uploadFile, uploadProg
 import { KeyedList } from "../shared/keyedlist";
 import { announce } from "./announcer";
 import type { Chat, ChosenFile } from "./chat";
-import type { Answer } from "./wire";
+import type { Answer, Line } from "./wire";
 
 const faults = { large: "is too large. Files can be up to 10 MB. Send a link instead, or a screenshot if it’s a photo.", empty: "is empty.", failed: "can’t be read." };
 
@@ -102,6 +102,12 @@ export class BoardUploads {
     };
     li.append(make("bdi", "", f.file.name), make("small", "muted", formatSize(f.file.size, "en")), button("quiet small", "Remove", remove, "Remove " + f.file.name));
     return li;
+  }
+
+  /** Sends the files that waited for a held message, now that it is a line of the chat. */
+  sendReleased(c: Chat, l: Line): void {
+    const released: ChosenFile[] = c.files.filter((f: ChosenFile): boolean => f.heldWith?.includes(l.id) ?? false);
+    if (released.length && l.mine && !l.note) this.send(c, released);
   }
 
   /** Sends those of the chosen files that are still there. */

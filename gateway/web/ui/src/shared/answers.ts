@@ -47,6 +47,7 @@ export class AnswerSearch {
   load: (q: string) => Promise<Proposals | null> = (q) => findAnswers(this.about(), q, true);
   private turn = 0;
   private pause = 0;
+  private listed: string | null = null; // the query whose results are in the list
 
   constructor(
     private readonly query: HTMLInputElement,
@@ -65,11 +66,22 @@ export class AnswerSearch {
   clear(): void {
     clearTimeout(this.pause);
     this.turn++;
+    this.listed = null;
     this.list.replaceChildren();
     setText(this.note, "");
   }
 
+  /** Returns the first choice for what is typed, after searching if necessary. It is null if the user has moved on meanwhile. */
+  async first(): Promise<HTMLElement | null> {
+    const q = this.query.value.trim();
+    if (q !== this.listed) await this.find();
+
+    const waiting = document.activeElement === this.query && this.query.offsetParent !== null && q === this.query.value.trim();
+    return waiting && q === this.listed ? this.list.querySelector<HTMLElement>(".choice") : null;
+  }
+
   async find(): Promise<void> {
+    clearTimeout(this.pause);
     const turn = ++this.turn;
     const q = this.query.value.trim();
     const found = await this.load(q);
@@ -77,6 +89,7 @@ export class AnswerSearch {
     const help = found?.answers.find((p) => p.kind === "help");
     const items = (found?.answers ?? []).filter((p) => p !== help && (q !== "" || this.suggests(p))).map(this.item);
     this.list.replaceChildren(...items);
+    this.listed = found ? q : null;
     const none = q ? "Nothing matches. Try other words." : "Nothing matches the question. Type to search.";
     const count = items.length === 1 ? "1 answer" : `${items.length} answers`;
     const summary: string = [items.length ? count : none, found?.progress].filter(Boolean).join(items.length ? ". " : " ");

@@ -95,7 +95,7 @@ export function offerAnswers(field: HTMLTextAreaElement): AnswerSearch {
   query.addEventListener("keydown", (e) => {
     if (e.key !== "Enter" || composing(e)) return;
     e.preventDefault(); // it would send the reply
-    list.querySelector<HTMLElement>(".choice")?.click();
+    void search.first().then((choice: HTMLElement | null): void => choice?.click());
   });
   field.addEventListener("keydown", (e) => {
     if (e.key !== "/" || field.value !== "" || e.ctrlKey || e.metaKey || e.altKey) return;
