@@ -240,6 +240,8 @@ func ticketOperations(account string) []operation {
 		can("stop waiting for a forward", &desk.AbandonForward{Ticket: otherTicket + 1},
 			setupCommand{staffOf("olga"), &desk.ForwardTicket{Ticket: aTicket, To: []string{"it@uni.example"}, Text: "Can you check?"}}),
 		can("assign or transfer a ticket", &desk.AssignTicket{Ticket: aTicket, To: "olga"}),
+		can("undo a change to a ticket", &desk.UndoTicketChange{Ticket: aTicket},
+			setupCommand{staffOf("olga"), &desk.MarkSpam{Ticket: aTicket}}),
 		can("move a ticket to a partner library permanently", &desk.AssignTicket{
 			Ticket:     aTicket,
 			Department: "south",

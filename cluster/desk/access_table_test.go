@@ -115,6 +115,10 @@ func (s rightsDesk) attempt(me desk.Actor, d operation) error {
 		}
 	}
 
+	if undo, ok := d.do.(*desk.UndoTicketChange); ok { // it names the change that was just made
+		d.do = &desk.UndoTicketChange{Ticket: undo.Ticket, Seq: desk.CurrentCursor(s.state).Seq}
+	}
+
 	err := s.try(me, d.do)
 	if err != nil && refused != nil {
 		return refused

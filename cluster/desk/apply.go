@@ -44,6 +44,7 @@ func (s *state) apply() (Result, error) {
 	if err == nil {
 		result.CardMasked = s.cardMasked
 		s.settle()
+		result.SnoozeEnded = s.snoozeEnded
 	} else {
 		s.undo()
 		result = Result{}
@@ -66,6 +67,9 @@ func (s *state) settle() {
 	s.recordActivity()
 	s.reviewLateAnswers()
 	s.moveWaits()
+	s.coverNewlyDue()
+	s.recordSnoozeChanges()
+	s.storeUndoPoints()
 	s.updateQueues()
 	s.settleDraftFiles()
 	s.flushAuditChanges()

@@ -91,7 +91,7 @@ var unaudited = map[string][]desk.Command{
 		&desk.SetFAQReview{}, &desk.ProposeFAQ{}, &desk.DiscardFAQProposal{},
 		&desk.DismissChat{}, &desk.ReopenChat{}, &desk.UndoChat{}, &desk.SetContact{}, &desk.RequestContact{}, &desk.PromiseWait{}, &desk.AskStillThere{},
 		&desk.MarkUrgent{}, &desk.ResolveUrgent{}, &desk.BanNetwork{}, &desk.SendAddressCode{}, &desk.ContactPatron{},
-		&desk.MarkWrongPerson{}, &desk.AbandonForward{},
+		&desk.MarkWrongPerson{}, &desk.AbandonForward{}, &desk.UndoTicketChange{},
 		&desk.ChangeDraftLine{}, &desk.HoldText{}, &desk.SendHeldText{}, &desk.DiscardHeldText{}, &desk.RecordCorrection{}, &desk.StartPractice{},
 		&desk.SetAsideHeldText{},
 	},

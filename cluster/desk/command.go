@@ -216,6 +216,9 @@ var commandList = []commandGroup{
 		{"UseCanned", &UseSavedReply{}},
 		{"VoteFAQ", &VoteFAQ{}},
 	}},
+	{level18, varies, []namedCommand{
+		{"UndoTicketChange", &UndoTicketChange{}},
+	}},
 	{0, ManageDesk, []namedCommand{
 		{"AddAPIKey", &AddAPIKey{}},
 		{"AddWebhook", &AddWebhook{}},

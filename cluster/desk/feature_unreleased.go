@@ -30,4 +30,19 @@ const (
 
 	// featureChangedVotes lets a visitor replace their vote on an FAQ; see VoteFAQ.Changed.
 	featureChangedVotes feature = level18
+
+	// featureExactUndo records what UndoTicketChange and UnmergeTicket need to leave a ticket as it was.
+	featureExactUndo feature = level18
+
+	// featureCoverWhenDue applies an absence to whatever makes a reply due, including a split.
+	featureCoverWhenDue feature = level18
+
+	// featureSnoozeEntries shows in the thread that a snooze ended early, and lets reopening end any snooze.
+	featureSnoozeEntries feature = level18
+
+	// featureDraftNotes marks a note that passes on an unsent reply; see AddNote.DraftReply.
+	featureDraftNotes feature = level18
+
+	// featureSplitKeepsCardMasked keeps TicketEntry.CardMasked in a message that is split off.
+	featureSplitKeepsCardMasked feature = level18
 )

@@ -37,6 +37,9 @@ type state struct {
 
 	ticketChanges []ticketChange // see updateQueues
 	queuePolicy   queuePolicy
+	pendingUndos  []pendingUndo // see beginChange
+	uncovered     []uint64      // see skipCover
+	snoozeEnded   Time          // see Result.SnoozeEnded
 }
 
 // meta holds the desk's counters. It is the only record that isn't part of the set hash, which it

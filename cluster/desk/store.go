@@ -89,6 +89,9 @@ type Result struct {
 
 	// CardMasked is set if a payment card number was removed from the command's text.
 	CardMasked bool `since:"7"`
+
+	// SnoozeEnded is set if the command ended a ticket's snooze, which would have lasted until then.
+	SnoozeEnded Time `since:"18" json:"-" rewind:"keep"`
 }
 
 // and merges two results. Non-zero fields of later take precedence.

@@ -123,6 +123,10 @@ type Ticket struct {
 	// What UnmergeTicket restores; see ticket_merge_undo.go.
 	Merge        mergeEffect  `since:"17"`
 	CarriedOwner carriedOwner `since:"17"`
+
+	// What Undo restores; see ticket_change_undo.go.
+	LastChange undoPoint `since:"18"`
+	Untagged   uint64    `since:"18"` // checksum of the last removed tag, which may return even if it is not listed
 }
 
 // Limits of a ticket.

@@ -187,7 +187,14 @@ type AddNote struct {
 	Text   string
 	Resend string // as PostChatMessage.Resend
 	Draft  uint64 `since:"4"` // as ReplyTicket.Draft
+
+	// DraftReply marks Text as the actor's unsent reply, which colleagues may then use in theirs.
+	DraftReply bool `since:"18"`
+	Formatted  bool `since:"18"` // as TicketEntry.Formatted; only with DraftReply
 }
+
+// CanMarkDraftReply reports whether the desk's feature level supports AddNote.DraftReply.
+func (r Reader) CanMarkDraftReply() bool { return featureDraftNotes.enabledAt(loadMeta(r.src).Level) }
 
 func (x *AddNote) apply(s *state) (Result, error) {
 	if err := firstError(checkBody(x.Text, FieldText, false), checkShort(x.Resend, "resend", 64)); err != nil {
@@ -205,7 +212,14 @@ func (x *AddNote) apply(s *state) (Result, error) {
 		return Result{}, err
 	}
 
-	result := s.addEntry(t, TicketEntry{Kind: EntryNote, From: FromStaff, By: s.staffActor(), Text: x.Text})
+	result := s.addEntry(t, TicketEntry{
+		Kind:       EntryNote,
+		From:       FromStaff,
+		By:         s.staffActor(),
+		Text:       x.Text,
+		DraftReply: x.DraftReply,
+		Formatted:  x.DraftReply && x.Formatted,
+	})
 	s.dropSent(t, x.Draft, (*Draft).clearNote)
 	s.recordResend(x.Resend, result)
 	return result, nil

@@ -52,6 +52,9 @@ func (x *AssignTicket) apply(s *state) (Result, error) {
 		if err := s.moveTicket(t, x.Department); err != nil {
 			return Result{}, err
 		}
+		t.LastChange = undoPoint{} // only a lead may move it back
+	} else {
+		s.beginChange(t, true)
 	}
 
 	var result Result
@@ -163,6 +166,11 @@ func (x *SetTicketState) apply(s *state) (Result, error) {
 		return Result{}, err
 	}
 
+	opens := x.State == TicketNew || x.State == TicketOpen
+	onlyUnsnoozes := t.State == x.State && opens && t.SnoozedUntil != 0 && s.has(featureSnoozeEntries)
+	if onlyUnsnoozes {
+		return (&SnoozeTicket{Ticket: t.Number, Seen: x.Seen}).apply(s)
+	}
 	if t.State == x.State {
 		return Result{Ticket: t.Number}, nil
 	}
@@ -170,9 +178,12 @@ func (x *SetTicketState) apply(s *state) (Result, error) {
 		return Result{}, err
 	}
 
+	s.beginChange(t, false)
 	var result Result
-	if x.State == TicketNew || x.State == TicketOpen {
-		s.undoNoAnswer(t, 0)
+	if opens {
+		if !s.has(featureExactUndo) || !s.hasWaits(t) { // otherwise a later message has reopened it
+			s.undoNoAnswer(t, 0)
+		}
 		s.setAnswered(t, x.State == TicketOpen)
 		s.awaitSilentTeams(t) // closing it may have been a mistake
 	} else {
@@ -191,6 +202,9 @@ func (x *SetTicketState) apply(s *state) (Result, error) {
 	}
 
 	s.setRestingState(t, x.State)
+	if opens && s.has(featureCoverWhenDue) { // only TicketOpen counts as waiting for staff; see setAnswered
+		t.LeftAs = TicketOpen
+	}
 	if x.ResumeCheck && x.State == TicketPending && t.Check.At != 0 {
 		t.LeftAt = t.Check.LeftAt
 	}
@@ -247,6 +261,7 @@ func (x *TagTicket) apply(s *state) (Result, error) {
 			return Result{}, refuseField(NotFound, FieldTag)
 		}
 		t.Tags = d.withoutTag(t.Tags, tag)
+		t.Untagged = tagChecksum(d.CurrentTag(tag))
 	}
 
 	if err := s.addTags(t, d, x.Tags); err != nil {
@@ -258,7 +273,8 @@ func (x *TagTicket) apply(s *state) (Result, error) {
 // addTags adds tags, which d must allow unless it is nil. The caller stores the ticket.
 func (s *state) addTags(t *Ticket, d *Department, tags []string) error {
 	for _, tag := range tags {
-		if !d.allowsTag(tag) {
+		returns := s.has(featureExactUndo) && t.Untagged == tagChecksum(d.CurrentTag(tag)) && isPlainText(tag, 64)
+		if !d.allowsTag(tag) && !returns {
 			return refuseField(Invalid, FieldTag)
 		}
 		if !d.repeatsTag(t.Tags, tag) {
@@ -364,6 +380,12 @@ func (x *SetTicketRequester) apply(s *state) (Result, error) {
 
 	ccCancelled := s.cancelRemovedCc(t, formerCc)
 	result = result.and(s.cancelMailTo(t, old))
+	if x.RemoveEmail { // without a requester there is no Cc, but staff must still be able to answer them
+		cc := t.Cc
+		t.Cc = nil
+		t.addListed(cc)
+		put(s, t)
+	}
 	if ccCancelled {
 		result.Seq = s.meta.Seq
 		result.Value = cmp.Or(result.Value, ResultCcCancelled)

@@ -190,6 +190,44 @@ func (s *state) cover(t *Ticket) {
 	s.reassign(t, to, "", TicketCovered)
 }
 
+// isDue reports whether a ticket's assignee has to act. t may be nil.
+func (t *Ticket) isDue() bool {
+	return t.needsStaff() || (t != nil && t.Merged == 0 && t.AsksIfAnswered())
+}
+
+// coverNewlyDue runs after each command, so that none can leave a ticket with an absent assignee by putting
+// it on their list.
+func (s *state) coverNewlyDue() {
+	if !s.has(featureCoverWhenDue) {
+		return
+	}
+
+	for _, c := range s.ticketChanges {
+		if c.before == nil || slices.Contains(s.uncovered, c.number) {
+			continue
+		}
+
+		t := get[Ticket](s, ticketKey(c.number))
+		if !t.isDue() {
+			continue
+		}
+		assignedByMerge := t.CarriedOwner.From != 0 && t.CarriedOwner.From != c.before.CarriedOwner.From
+		if !c.before.isDue() || assignedByMerge {
+			s.coverIfDue(s.loadTicket(c.number))
+		}
+	}
+}
+
+// coverIfDue covers a ticket that is due, unless its assignee is the actor, and so evidently at work.
+func (s *state) coverIfDue(t *Ticket) {
+	if t.isDue() && t.Assignee != s.staffActor() {
+		s.cover(t)
+	}
+}
+
+// skipCover exempts a ticket from coverNewlyDue, because staff have chosen its assignee.
+func (s *state) skipCover(t *Ticket) { s.uncovered = append(s.uncovered, t.Number) }
+
 // unassignOrphaned unassigns a waiting ticket whose assignee can no longer answer it.
 func (s *state) unassignOrphaned(t *Ticket) {
 	if !t.Spam && t.Assignee != "" && s.assigneeDeparted(t) {
@@ -215,7 +253,8 @@ func (s *state) assignByStaff(t *Ticket, to, department string) Result {
 	me := s.staffActor()
 	covers := to == "" || (to == me && t.Assignee == "")
 	changesDepartment := department != "" && department != t.Department
-	if !covers || changesDepartment {
+	ownerClaims := to == t.KeptFor && s.has(featureCoverWhenDue)
+	if !covers || changesDepartment || ownerClaims {
 		t.KeptFor = ""
 	}
 
@@ -223,6 +262,7 @@ func (s *state) assignByStaff(t *Ticket, to, department string) Result {
 	queue := t.Queue()
 	result := s.assign(t, to, department)
 	s.recordHandOver(t, assignee, queue)
+	s.skipCover(t) // a day off on the rota does not overrule them
 
 	if outOfOffice, _ := s.outOfOfficeOf(to); outOfOffice.Until > s.now && t.WaitingSince != 0 && to != me {
 		s.cover(t)

@@ -145,6 +145,9 @@ type TicketEntry struct {
 
 	CharsetAssumed bool `since:"17"` // IngestMail.CharsetAssumed
 
+	SnoozedUntil Time `since:"18" rewind:"keep"` // see SnoozeEndedEarly
+	DraftReply   bool `since:"18"`               // a note whose text and files are its author's unsent reply
+
 	interim bool // not stored: this reply ends no wait
 	closes  bool // not stored: its author chose to close the ticket
 }

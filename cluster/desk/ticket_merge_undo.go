@@ -34,6 +34,13 @@ type restingValues struct {
 type listingChange struct {
 	Before listingValues
 	After  restingValues // a merge leaves no snooze
+
+	// Who had the ticket before the merge.
+	Assignee     string       `since:"18" departure:"history"`
+	KeptFor      string       `since:"18" departure:"history"`
+	Carried      carriedOwner `since:"18"`
+	AssigneeAway bool         `since:"18"`
+	OwnerPresent bool         `since:"18"` // the absence of KeptFor had run out
 }
 
 // carriedOwner records, in a merge target, that it owes its assignment to a merged ticket.
@@ -63,13 +70,21 @@ func (s *state) listingOf(t *Ticket) listingValues {
 	return listingValues{restingOf(t), valuesOf(t).Snooze, uint64(len(s.waitingAddresses(t)))}
 }
 
+func (s *state) beginListingChange(t *Ticket) listingChange {
+	change := listingChange{Before: s.listingOf(t), Assignee: t.Assignee, KeptFor: t.KeptFor, Carried: t.CarriedOwner}
+	_, change.AssigneeAway = s.outOfOfficeOf(t.Assignee)
+	_, ownerAway := s.outOfOfficeOf(t.KeptFor)
+	change.OwnerPresent = t.KeptFor != "" && !ownerAway
+	return change
+}
+
 // beginMerge returns the values that merging t is about to change. The caller adds those after it.
 func (s *state) beginMerge(t, into *Ticket) mergeEffect {
 	return mergeEffect{
 		Seq:          s.meta.Seq,
 		At:           s.now,
-		Own:          listingChange{Before: s.listingOf(t)},
-		Target:       listingChange{Before: s.listingOf(into)},
+		Own:          s.beginListingChange(t),
+		Target:       s.beginListingChange(into),
 		Spam:         t.Spam,
 		Unread:       t.Unread,
 		ReadMarks:    t.ReadMarks,
@@ -120,13 +135,16 @@ func (u mergeUndo) restore() {
 
 	u.withdrawOwner()
 	u.divideUnread()
-	if _, away := u.outOfOfficeOf(u.ticket.KeptFor); !away { // they came back while it was merged
+	if _, away := u.outOfOfficeOf(u.ticket.KeptFor); !away && !u.Own.OwnerPresent { // they came back while it was merged
 		u.endCover(u.ticket)
 	}
 
 	if t := u.ticket; !u.hasNews(t, u.Own) {
 		t.Spam = u.Spam && t.AnsweredAt < u.At && !t.Masked()
 		u.restoreListing(t, u.Own)
+		if u.Own.AssigneeAway && u.Own.Before.Snooze.Until == 0 { // they had it in spite of their absence
+			u.skipCover(t)
+		}
 	}
 
 	into := u.targets[0]
@@ -134,6 +152,11 @@ func (u mergeUndo) restore() {
 	case u.hasNews(into, u.Target):
 	case next == nil:
 		u.restoreListing(into, u.Target)
+		coveredByMerge := into.KeptFor != "" && into.KeptFor == u.Target.Assignee
+		if coveredByMerge && into.SnoozedUntil != 0 {
+			u.endCover(into)
+			into.KeptFor = u.Target.KeptFor
+		}
 	case next.Before.Resting == u.Target.After && next.Before.Snooze.Until == 0:
 		next.Before = u.Target.Before // for when that merge is undone too
 	}
@@ -228,6 +251,9 @@ func (u mergeUndo) withdrawOwner() {
 			into.Assignee = ""
 		case into.Assignee != "":
 			u.assign(into, "", "")
+		}
+		if into == u.targets[0] && slices.Contains(u.root().Parts, u.Target.Carried.From) {
+			into.CarriedOwner = u.Target.Carried
 		}
 
 		for _, part := range u.withMerged(u.root()) {

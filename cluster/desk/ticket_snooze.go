@@ -3,6 +3,7 @@
 package desk
 
 import (
+	"cmp"
 	"strconv"
 	"time"
 )
@@ -31,6 +32,7 @@ func (x *SnoozeTicket) apply(s *state) (Result, error) {
 		return Result{}, err
 	}
 
+	s.beginChange(t, false)
 	s.endSnooze(t)
 	if x.Until != 0 {
 		s.unmarkSpam(t)
@@ -86,4 +88,49 @@ func (s *state) snoozeDue(name string) Result {
 	s.addEntry(t, TicketEntry{Kind: EntrySystem, From: FromSystem, By: by, What: "back"})
 	s.notifyAssignee(t, StaffSnoozeEnded, 0)
 	return s.saveTicket(t, ValueBack, "")
+}
+
+// Values of TicketEntry.What that record what happened to a snooze. TicketEntry.SnoozedUntil is its date.
+const (
+	SnoozeEndedEarly = "snooze-ended-early"
+	SnoozeRestored   = "snooze-restored"
+)
+
+// recordSnoozeChanges runs after each command. It adds an entry for each snooze that the command has ended
+// early, so that its date is not lost, and for each that an undo has brought back.
+func (s *state) recordSnoozeChanges() {
+	if !s.has(featureSnoozeEntries) {
+		return
+	}
+
+	var undoes, undoesSnooze bool
+	switch s.env.Command.(type) {
+	case *UndoTicketChange:
+		undoes = true
+		undoesSnooze = true
+	case *UnmergeTicket, *UndoReply:
+		undoes = true
+	}
+
+	for _, c := range s.ticketChanges {
+		if c.before == nil || (c.before.SnoozedUntil == 0 && !undoes) {
+			continue
+		}
+
+		e := TicketEntry{Kind: EntrySystem, From: FromSystem, By: s.staffActor()}
+		switch t := get[Ticket](s, ticketKey(c.number)); {
+		case t == nil || t.Masked():
+			continue
+		case c.before.SnoozedUntil == 0 && t.SnoozedUntil != 0:
+			e.What = SnoozeRestored
+			e.SnoozedUntil = t.SnoozedUntil
+		case c.before.SnoozedUntil > s.now && t.SnoozedUntil == 0 && !undoesSnooze:
+			e.What = SnoozeEndedEarly
+			e.SnoozedUntil = c.before.SnoozedUntil
+			s.snoozeEnded = min(cmp.Or(s.snoozeEnded, e.SnoozedUntil), e.SnoozedUntil)
+		default:
+			continue
+		}
+		s.addEntry(s.loadTicket(c.number), e)
+	}
 }

@@ -25,6 +25,7 @@ func (x *MarkSpam) apply(s *state) (Result, error) {
 		return Result{}, err
 	}
 
+	s.beginChange(t, false)
 	closes := !x.Not && t.State != TicketClosed
 	if x.Not {
 		s.unmarkSpam(t)

@@ -7,8 +7,8 @@ import (
 	"slices"
 )
 
-// SplitTicket moves a patron's message to a new ticket with the same department and assignee, and
-// leaves a link in its place. The wait for a reply moves too, and keeps its start time.
+// SplitTicket moves a patron's message to a new ticket with the same department, assignee and absent
+// owner, and leaves a link in its place. The wait for a reply moves too, and keeps its start time.
 // MergeTickets undoes it. The result refers to the new ticket. It fails with Conflict (Field
 // "split") unless Reader.CanSplit is true.
 type SplitTicket struct{ Ticket, Entry uint64 }
@@ -65,6 +65,11 @@ func (x *SplitTicket) apply(s *state) (Result, error) {
 	s.updateState(root)
 	s.saveTicket(root, split, "")
 	result := s.addEntry(t, moved)
+	if moved.CardMasked && s.has(featureSplitKeepsCardMasked) { // addEntry has found no number left to mask
+		added := get[TicketEntry](s, entryKey(t.Number, result.Entry))
+		added.CardMasked = true
+		put(s, added)
+	}
 
 	// Thread future replies to this message into the new ticket.
 	for _, m := range find[mailID](s, Range{Prefix: string(key("").word(e.MessageID))}) {
@@ -96,6 +101,9 @@ func (s *state) newSplitTicket(e *TicketEntry, own, root *Ticket) *Ticket {
 		Acked:      true,
 		SplitFrom:  root.Number,
 		Origin:     own.Number,
+	}
+	if s.has(featureCoverWhenDue) {
+		t.KeptFor = root.KeptFor
 	}
 	if e.NewSubject || t.Subject == "" {
 		t.Subject = cmp.Or(e.Subject, own.Subject)

@@ -197,6 +197,7 @@ func (s *state) setTicketValues(t *Ticket, v ticketValues) {
 	t.Listed = v.Listed
 
 	s.setTicketOwner(t, v.Owner)
+	s.skipCover(t) // revokeAnswer has applied any absence
 	s.setSnooze(t, v.Snooze)
 	if v.Spam && !t.Spam {
 		s.markSpam(t)

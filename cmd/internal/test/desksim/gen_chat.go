@@ -124,7 +124,9 @@ func (s *simulation) patronGenerators() []generator {
 		}},
 		{2, byPatron, func() desk.Command { return &desk.AttachPatron{Chat: s.chat(), Node: s.node()} }},
 		{3, byPatron, func() desk.Command { return &desk.DetachPatron{Chat: s.chat(), Node: s.node()} }},
-		{2, byPatron, func() desk.Command { return &desk.LeaveChat{Chat: s.chat(), Helped: s.chance(25), Seen: maybe(s, s.seq())} }},
+		{2, byPatron, func() desk.Command {
+			return &desk.LeaveChat{Chat: s.chat(), Helped: s.chance(25), Seen: maybe(s, s.seq())}
+		}},
 		{1, byPatron, func() desk.Command { return &desk.ClearChat{Chat: s.chat()} }},
 		{2, byPatron, func() desk.Command {
 			return &desk.SetContact{Chat: s.chat(), Name: maybe(s, s.name()), Email: maybe(s, s.email())}

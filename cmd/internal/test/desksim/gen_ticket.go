@@ -113,10 +113,12 @@ func (s *simulation) ticketGenerators() []generator {
 		}},
 		{1, byStaff, func() desk.Command {
 			return &desk.AddNote{
-				Ticket: s.ticket(),
-				Text:   s.text(),
-				Resend: rarely(s, s.id()),
-				Draft:  rarely(s, s.upTo(2)),
+				DraftReply: s.chance(20),
+				Formatted:  s.chance(20),
+				Ticket:     s.ticket(),
+				Text:       s.text(),
+				Resend:     rarely(s, s.id()),
+				Draft:      rarely(s, s.upTo(2)),
 			}
 		}},
 		{3, byStaff, func() desk.Command {
@@ -133,7 +135,8 @@ func (s *simulation) ticketGenerators() []generator {
 			return &desk.DismissEntry{Ticket: entry.Ticket, Entry: entry.N}
 		}},
 		{1, byStaff, func() desk.Command {
-			return &desk.AddNoteWithFiles{Note: desk.AddNote{Ticket: s.ticket(), Text: s.text()}, Files: s.newUpload()}
+			note := desk.AddNote{Ticket: s.ticket(), Text: s.text(), DraftReply: s.flip(), Formatted: s.flip()}
+			return &desk.AddNoteWithFiles{Note: note, Files: s.newUpload()}
 		}},
 
 		// Drafts
@@ -186,6 +189,10 @@ func (s *simulation) triageGenerators() []generator {
 		}},
 		{1, byStaff, func() desk.Command {
 			return &desk.AssignTicket{Ticket: s.ticket(), To: maybe(s, s.anyAccount()), Undo: true, KeptFor: maybe(s, s.anyAccount())}
+		}},
+		{2, byStaff, func() desk.Command {
+			ticket := s.ticket()
+			return &desk.UndoTicketChange{Ticket: ticket, Seq: s.storedTicket(ticket).LastChange.To}
 		}},
 		{3, byStaff, func() desk.Command {
 			return &desk.SetTicketState{

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/desktest"
 )
 
 // undone checks that Send followed by Undo leaves the ticket and the draft as they were, apart from
@@ -50,11 +51,13 @@ func (p *undone) checkTickets(send, undo outcome) {
 			switch {
 			case checked[after.Number]:
 			case before.Number != 0:
-				want := withoutHistory(*before)
+				want := *before
 				if now.Assignee == "" && p.assigneeLeft(before) {
 					want.Assignee = "" // a closed ticket does not return to someone who has left
 				}
-				p.compare(withoutHistory(*now), want)
+				for _, difference := range desktest.UndoDifferences(*now, want) {
+					p.s.fail("Undone", "%s", difference)
+				}
 			case now.Email != "" || now.Entries != 0:
 				p.s.fail("Undone", "forward %d remains", now.Number)
 			}
@@ -77,41 +80,6 @@ func (p *undone) assigneeLeft(t *desk.Ticket) bool {
 	owner := p.s.storedStaff(t.Assignee)
 	inLibrary := slices.ContainsFunc(owner.Departments, func(id string) bool { return libraryOf(id) == libraryOf(t.Department) })
 	return owner.Disabled || owner.Role < desk.RoleOperator || (owner.Role < desk.RoleAdmin && !inLibrary)
-}
-
-// withoutHistory clears the fields that record what has happened, and sorts the lists without an order.
-func withoutHistory(t desk.Ticket) desk.Ticket {
-	t.Entries = 0
-	t.Updated = 0
-	t.ClosedAt = 0
-	t.OtherNames = nil
-	if t.Unread == 0 {
-		t.ReadMarks = nil
-	}
-
-	// Making a participant the requester leaves a duplicate, which has no effect.
-	isRequester := func(address string) bool { return address == t.Email }
-	t.Listed = slices.DeleteFunc(slices.Clone(t.Listed), isRequester)
-	t.Cc = slices.DeleteFunc(slices.Clone(t.Cc), isRequester)
-
-	// These are derived from the entries on first use.
-	t.Channel = ""
-	t.FirstReply = 0
-
-	t.Waiting = slices.SortedFunc(slices.Values(t.Waiting), func(a, b desk.ReplyWait) int { return strings.Compare(a.Email, b.Email) })
-	for i := range t.Waiting {
-		t.Waiting[i].InChat = false // a resumed wait stays with the ticket
-	}
-	t.OpenFor = slices.SortedFunc(slices.Values(t.OpenFor), func(a, b desk.OpenReason) int {
-		return cmp.Or(cmp.Compare(a.Cause.Entry, b.Cause.Entry), cmp.Compare(a.Kind, b.Kind))
-	})
-
-	if t.Parent != 0 { // a forward's copies of these may be stale
-		t.Assignee = ""
-		t.Department = ""
-		t.With = ""
-	}
-	return t
 }
 
 // draftBefore returns the draft that a command changed or deleted, or an empty one.
