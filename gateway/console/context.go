@@ -29,10 +29,12 @@ type commandContext struct {
 	now desk.Time // local time, replaced by the leader's timestamp after a proposal
 	err error
 
-	cardMasked bool    // the desk has removed a payment card number from the input
-	proposed   bool    // the desk has accepted a command
-	keyUsed    bool    // a command was proposed with the input's own key
-	failed     attempt // the refused attempt, if err is a refusal
+	cardMasked bool // the desk has removed a payment card number from the input
+
+	endedSnoozes []desk.Result // of the commands that have ended a snooze
+	proposed     bool          // the desk has accepted a command
+	keyUsed      bool          // a command was proposed with the input's own key
+	failed       attempt       // the refused attempt, if err is a refusal
 
 	rerun     bool // the input corrects a message that may have run as a command
 	listInUse bool // the answer shows the current list, or refers to it
@@ -67,6 +69,7 @@ func (cc *commandContext) finish(a Response) (Response, error) {
 	if cmd := cc.grammar.lookup(a.Command); cmd != nil {
 		a.Command = cmd.id()
 	}
+	a = cc.withSnoozeNotices(a)
 	if cc.cardMasked {
 		a = a.withCardNotice()
 	}
@@ -174,6 +177,9 @@ func (cc *commandContext) propose(x desk.Command, key desk.IdempotencyKey) (resu
 	cc.err = err
 	cc.proposed = true
 	cc.cardMasked = cc.cardMasked || result.CardMasked
+	if result.SnoozeEnded != 0 {
+		cc.endedSnoozes = append(cc.endedSnoozes, result)
+	}
 	return result, nil
 }
 

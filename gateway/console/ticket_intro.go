@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/ops/ticketops"
 	"refdesk/gateway/wording"
 )
 
@@ -29,6 +30,8 @@ type TicketView struct {
 
 	Proposals []desk.AddressProposal
 	Stopped   func(mail uint64) bool // see wording.WasMailCancelled; may be nil
+
+	SnoozeText func(*desk.TicketEntry) string // see ticketops.SnoozeEntryText; may be nil
 }
 
 // ReadTicketView returns a ticket's view for the account me, without Entries and Chat. It is valid as long
@@ -43,6 +46,8 @@ func (c *Console) ReadTicketView(r desk.Reader, me string, ticket *desk.Ticket) 
 		Typed:     r.TicketTypedEmails(ticket),
 		Withheld:  r.TicketHasWithheldMessage(ticket),
 		Stopped:   func(mail uint64) bool { return wording.WasMailCancelled(r, mail) },
+
+		SnoozeText: func(e *desk.TicketEntry) string { return ticketops.SnoozeEntryText(r, e) },
 	}
 
 	if d, err := r.Draft(ticket.Number); err == nil && d.HasReply() {
@@ -132,6 +137,9 @@ func (v TicketView) transcript(name func(account string) string) []string {
 		e := *v.Entries[i]
 		if len(v.Chat) > 0 && e.IsQuestionOf(v.Ticket.Chat) {
 			return indented(ticketTranscript(v.Ticket, v.Chat, name))
+		}
+		if e.SnoozedUntil != 0 && v.SnoozeText != nil {
+			return indented(v.SnoozeText(&e))
 		}
 		if !e.Repeats(v.Entries) {
 			e.CopyOf = desk.EntryRef{}

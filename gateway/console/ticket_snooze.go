@@ -3,6 +3,8 @@
 package console
 
 import (
+	"fmt"
+	"strings"
 	"time"
 
 	"refdesk/cluster/desk"
@@ -57,4 +59,16 @@ func parseDay(today time.Time, text string) (time.Time, bool) {
 
 	date, err := rota.ParseDate(text)
 	return rota.DateOf(date), err == nil
+}
+
+// withSnoozeNotices tells the sender about the snoozes that their input has ended.
+func (cc *commandContext) withSnoozeNotices(a Response) Response {
+	for _, result := range cc.endedSnoozes {
+		notice := cc.ticketOps().SnoozeNotice(cc.ctx, result)
+		if len(cc.endedSnoozes) > 1 {
+			notice = fmt.Sprintf("Ticket %d: %s", result.Ticket, notice)
+		}
+		a.Text = strings.TrimSpace(a.Text + "\n" + notice)
+	}
+	return a
 }

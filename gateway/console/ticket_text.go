@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/ops/ticketops"
 	"refdesk/gateway/wording"
 )
 
@@ -103,6 +104,12 @@ func EntryText(r desk.Reader, me string, e *desk.TicketEntry) string {
 	if e.What == desk.SentToOtherDepartment {
 		return r.OtherDepartmentText(e)
 	}
+	if text := ticketops.SnoozeEntryText(r, e); text != "" {
+		if t, err := r.Ticket(e.Ticket); err == nil && e.By != "" && t.HandedOverBy == e.By {
+			return "" // TicketIntro shows it to the new assignee
+		}
+		return text
+	}
 	if transcript := questionTranscript(r, e); transcript != "" {
 		return transcript
 	}
@@ -172,6 +179,9 @@ func entryText(e *desk.TicketEntry, me string, name func(account string) string)
 	}
 	if e.IsProtectedMail() {
 		text += "\n(" + desk.ProtectedMailHint + ")"
+	}
+	if e.DraftReply {
+		text += "\n(an unsent draft of a reply)"
 	}
 	if e.CharsetAssumed {
 		text += "\n(" + wording.CharsetAssumed + ")"

@@ -21,6 +21,7 @@ type Result struct {
 	Change Change
 
 	Warning string // names the mentioned colleagues who were not notified
+	Notice  string // says that the change has ended a snooze, if that was not its purpose
 }
 
 // BulkResult is the result of a change to several tickets.
@@ -28,6 +29,8 @@ type BulkResult struct {
 	Done    int
 	Refused []Refused
 	Change  Change // omits tickets that the actor can no longer read
+
+	SnoozesEnded int // as a side effect
 }
 
 // Refused is a ticket that a bulk action could not change.
@@ -57,18 +60,23 @@ func (o Ops) Apply(ctx context.Context, number uint64, e Edit) (Result, error) {
 func (o Ops) ApplyStep(ctx context.Context, step string, number uint64, e Edit) (Result, error) {
 	// Commit even if the ticket is hidden: the retry of a transfer must get the stored reply.
 	before := &desk.Ticket{Number: number}
+	changes := false
 	c, err := desk.Read(ctx, o.Store, o.Actor, func(rd desk.Reader) (desk.Command, error) {
 		t, err := rd.Ticket(number)
 		if err == nil {
 			before = t
 		}
-		c, _ := e.plan(rd, before)
+		var c desk.Command
+		c, changes = e.plan(rd, before)
 		return c, desk.IgnoreHidden(err)
 	})
 	if err != nil {
 		return Result{}, err
 	}
 
+	if e.tag != "" && !changes { // its opposite would change the ticket
+		e.action = ""
+	}
 	return o.commitEdit(ctx, step, e, before, c)
 }
 
@@ -99,6 +107,9 @@ func (o Ops) ApplyAll(ctx context.Context, numbers []uint64, e Edit) (BulkResult
 			return all, err
 		}
 		all.Change.items = append(all.Change.items, one.Change.items...)
+		if one.Notice != "" {
+			all.SnoozesEnded++
+		}
 	}
 
 	return all, nil
@@ -113,8 +124,15 @@ func (o Ops) commitEdit(ctx context.Context, step string, e Edit, before *desk.T
 
 	after, err := o.find(ctx, before.Number)
 	result := Result{Reply: res, Ticket: after, Warning: mention.Notify(ctx, o.Store, o.Actor, res, e.note)}
-	if after != nil && e.canUndo(c) {
+	if e.action != Unsnoozed {
+		result.Notice = o.SnoozeNotice(ctx, res)
+	}
+
+	if after != nil && res.Seq != 0 && e.canUndo(c) {
 		item := changedTicket{number: before.Number, before: valuesOf(before), after: Fingerprint(after)}
+		if after.IsLastChange(res.Seq) {
+			item = changedTicket{number: before.Number, seq: res.Seq}
+		}
 		result.Change = Change{Action: e.action, tag: e.tag, items: []changedTicket{item}}
 	}
 	return result, err

@@ -32,9 +32,8 @@ const (
 
 var actions = []Action{Closed, StatusChanged, Assigned, Merged, Tagged, Untagged, Snoozed, Unsnoozed, MarkedSpam, MarkedNotSpam}
 
-// Change records an action and the previous values of its tickets, for Ops.Undo. The client keeps it
-// as a token, so undo needs no stored state. The token grants nothing: undoing commits ordinary
-// commands with the actor's permissions.
+// Change names an action and its tickets, for Ops.Undo. The client keeps it as a token, which grants
+// nothing: undoing commits commands with the actor's permissions.
 type Change struct {
 	Action Action
 	tag    string // the tag that was added or removed
@@ -43,6 +42,7 @@ type Change struct {
 
 type changedTicket struct {
 	number uint64
+	seq    uint64 // see desk.UndoTicketChange; if it is set, the other fields are not
 	before values
 	after  string // Fingerprint after the change
 }
@@ -93,8 +93,32 @@ func (c Change) Tickets() (numbers []uint64) {
 	return numbers
 }
 
-// String returns the undo token. Each item is NUMBER~FINGERPRINT.VALUES. Examples:
+// NoAnswerChange returns the change that closed a ticket without a reply. It has no tickets if that can no
+// longer be undone.
+func NoAnswerChange(t *desk.Ticket) Change {
+	seq := t.NoAnswerChange()
+	if seq == 0 {
+		return Change{}
+	}
+	return Change{Action: Closed, items: []changedTicket{{number: t.Number, seq: seq}}}
+}
+
+// Including returns a change that also undoes an earlier part of the same action, in other tickets.
+func (c Change) Including(earlier Change) Change {
+	if earlier.Action != c.Action || earlier.tag != c.tag {
+		return c
+	}
+
+	own := c.Tickets()
+	others := slices.DeleteFunc(slices.Clone(earlier.items), func(item changedTicket) bool { return slices.Contains(own, item.number) })
+	c.items = slices.Concat(c.items, others)
+	return c
+}
+
+// String returns the undo token. An item is NUMBER@SEQ if the desk has recorded the change, and otherwise
+// NUMBER~FINGERPRINT.VALUES. Examples:
 //
+//   - "closed:57@812,58@815"
 //   - "closed:57~1x9k2a.open/0,58~9fj3b.new/spam"
 //   - "assigned:57~1x9k2a.ana/reference,58~9fj3b./reference/pending/0"
 //   - "assigned:57~1x9k2a.ana/reference/~ben/ana", where ana was covering for ben
@@ -104,6 +128,9 @@ func (c Change) String() string {
 	items := make([]string, len(c.items))
 	for i, item := range c.items {
 		items[i] = fmt.Sprintf("%d~%s.%s", item.number, item.after, c.encodeValues(item.before))
+		if item.seq != 0 {
+			items[i] = fmt.Sprintf("%d@%d", item.number, item.seq)
+		}
 	}
 
 	token := string(c.Action) + ":" + strings.Join(items, ",")
@@ -183,15 +210,28 @@ func ParseChange(token string) Change {
 	}
 
 	for text := range strings.SplitSeq(list, ",") {
-		head, previous, _ := strings.Cut(text, ".")
-		digits, after, _ := strings.Cut(head, "~")
-		number, err := strconv.ParseUint(digits, 10, 53)
-		before := c.decodeValues(previous)
-		if err == nil && number != 0 && len(c.items) < MaxBulk && c.canRestore(before.status) {
-			c.items = append(c.items, changedTicket{number, before, after})
+		if item, ok := c.parseItem(text); ok && len(c.items) < MaxBulk {
+			c.items = append(c.items, item)
 		}
 	}
 	return c
+}
+
+func (c Change) parseItem(text string) (item changedTicket, ok bool) {
+	head, previous, hasValues := strings.Cut(text, ".")
+	head, item.after, _ = strings.Cut(head, "~")
+	digits, seq, isRecorded := strings.Cut(head, "@")
+	item.number, _ = strconv.ParseUint(digits, 10, 64)
+	if item.number == 0 || item.number >= 1<<53 {
+		return item, false
+	}
+
+	if isRecorded {
+		item.seq, _ = strconv.ParseUint(seq, 10, 64)
+		return item, item.seq != 0 && !hasValues
+	}
+	item.before = c.decodeValues(previous)
+	return item, c.canRestore(item.before.status)
 }
 
 // canRestore reports whether a ticket can have had the status before the action.

@@ -16,6 +16,7 @@ func TestParseChangeSkipsInvalidItems(t *testing.T) {
 		"assigned":                   {"assigned:57.ana,58.", 2},
 		"tagged":                     {"tagged:57.:opening hours: summer", 1},
 		"tagged with nothing":        {"tagged:57.", 0},
+		"recorded":                   {"closed:57@812,58@0,59@x,@3,60@815", 2},
 		"nothing":                    {"", 0},
 		"something else":             {"erased:57.", 0},
 		"it was closed before":       {"closed:57.closed", 0},
@@ -40,6 +41,7 @@ func FuzzParseChange(f *testing.F) {
 	f.Add("assigned:57~1x9k2a.ana.lee/reference,58./reference/pending/1798437600000")
 	f.Add("tagged:57~1x9k2a.new/0:hours: summer, winter")
 	f.Add("assigned:57~1x9k2a.ana/reference/~ben/ana,58./reference/pending/check/~ben/")
+	f.Add("closed:57@812,58@815")
 	f.Add("snoozed:58~9fj3b.new/0/unassigned")
 	f.Fuzz(func(t *testing.T, token string) {
 		want := ParseChange(token).String()

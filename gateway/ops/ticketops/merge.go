@@ -29,6 +29,13 @@ func (o Ops) Merge(ctx context.Context, number, into uint64) (Result, error) {
 	}
 
 	c := &desk.MergeTickets{Ticket: number, Into: into}
+	source, err := o.find(ctx, number)
+	if err != nil {
+		return Result{}, err
+	}
+	if source != nil && source.Number != target.Number { // number may have been merged into it earlier
+		number = source.Number
+	}
 	return o.commitEdit(ctx, "", Edit{action: Merged}, &desk.Ticket{Number: number}, c)
 }
 

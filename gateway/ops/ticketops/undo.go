@@ -12,8 +12,8 @@ import (
 // Undo reverses a change. It refuses each ticket whose assignee, department, status or snooze has
 // changed again since. Tags are independent of those values, and are always restored.
 //
-// seen is the event seq at which the actor was offered the undo. A ticket whose patron has written
-// since is not taken off the open list.
+// A ticket whose patron has written since is not taken off the open list. seen, the event seq at which
+// the actor was offered the undo, is only for legacyUndo.
 func (o Ops) Undo(ctx context.Context, c Change, seen uint64) (BulkResult, error) {
 	var result BulkResult
 	for _, item := range c.items {
@@ -33,23 +33,27 @@ func (o Ops) undoTicket(ctx context.Context, c Change, item changedTicket, seen 
 		return &desk.Error{Code: desk.NotFound, Field: desk.FieldTicket}
 	case c.Action == Tagged || c.Action == Untagged:
 		return o.undoTag(ctx, c, item.number)
-	case item.after == Fingerprint(t):
-	case t.Number == item.number && c.encodeValues(valuesOf(t)) == c.encodeValues(item.before):
+	case c.Action == Merged:
+		return o.undoMerge(ctx, item, t)
+	case item.seq == 0:
+		return o.legacyUndo(ctx, c, item, t, seen)
+	}
+
+	_, err = o.Commit(ctx, fmt.Sprintf("%d-0", item.number), &desk.UndoTicketChange{Ticket: item.number, Seq: item.seq})
+	return err
+}
+
+// undoMerge unmerges a ticket. t is the ticket that its number now leads to.
+func (o Ops) undoMerge(ctx context.Context, item changedTicket, t *desk.Ticket) error {
+	switch {
+	case t.Number == item.number:
 		return nil // already undone
-	default:
+	case item.after != Fingerprint(t):
 		return &desk.Error{Code: desk.Conflict, Field: desk.FieldTicket}
 	}
 
-	for i, command := range c.reverse(item, t, seen) {
-		_, err := o.Commit(ctx, fmt.Sprintf("%d-%d", item.number, i), command)
-		if i > 0 && refusal(err) != nil {
-			return nil // the change itself is undone, but the ticket must stay open
-		}
-		if err != nil {
-			return err
-		}
-	}
-	return nil
+	_, err := o.Commit(ctx, fmt.Sprintf("%d-0", item.number), &desk.UnmergeTicket{Ticket: item.number})
+	return err
 }
 
 func (o Ops) undoTag(ctx context.Context, c Change, number uint64) error {
@@ -60,53 +64,4 @@ func (o Ops) undoTag(ctx context.Context, c Change, number uint64) error {
 
 	_, err := o.ApplyStep(ctx, fmt.Sprintf("%d-0", number), number, opposite)
 	return err
-}
-
-// reverse returns the command that undoes the change to one ticket, followed by those that undo its
-// side effects. t is the ticket as it is now.
-func (c Change) reverse(item changedTicket, t *desk.Ticket, seen uint64) (commands []desk.Command) {
-	n := item.number
-	before := item.before
-	assign := &desk.AssignTicket{Ticket: n, To: before.assignee, Department: before.department, Undo: true, KeptFor: before.keptFor}
-
-	switch c.Action {
-	case Merged:
-		return []desk.Command{&desk.UnmergeTicket{Ticket: n}}
-	case MarkedNotSpam:
-		return []desk.Command{&desk.MarkSpam{Ticket: n, Seen: seen}}
-	case MarkedSpam:
-		commands = append(commands, &desk.MarkSpam{Ticket: n, Not: true})
-	case Assigned:
-		commands = append(commands, assign)
-		if before.resting() && !before.spam { // a hand-over opened it
-			commands = append(commands, &desk.SetTicketState{Ticket: n, State: before.status, Seen: seen, ResumeCheck: before.check})
-		}
-	case Closed, StatusChanged:
-		status := &desk.SetTicketState{Ticket: n, State: before.status, ResumeCheck: before.check}
-		if before.resting() { // no patron was waiting, and Seen ensures that none has written since
-			status.NoAnswer = seen != 0
-			status.Seen = seen
-		}
-		commands = append(commands, status)
-		if before.keptFor != "" && t.KeptFor == "" && !before.resting() { // the ticket returned to its owner
-			commands = append(commands, assign)
-		}
-	}
-
-	switch {
-	case before.spam:
-		commands = append(commands, &desk.MarkSpam{Ticket: n, Seen: seen})
-	case before.snooze != 0:
-		commands = append(commands, &desk.SnoozeTicket{Ticket: n, Until: before.snooze, Seen: seen})
-		if c.Action == Assigned && before.keptFor == "" && before.assignee != "" {
-			commands = append(commands, assign) // a deputy may have got it while it was open
-		}
-	case c.Action == Snoozed:
-		commands = append(commands, &desk.SnoozeTicket{Ticket: n})
-	}
-
-	if c.Action == Snoozed && before.unassigned { // snoozing assigned it to the actor
-		commands = append(commands, &desk.AssignTicket{Ticket: n})
-	}
-	return commands
 }
