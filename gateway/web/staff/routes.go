@@ -213,6 +213,7 @@ func (p *Pages) questionRoutes() []Route {
 		{post, "/tickets/{ticket}/postpone", operator, ticket(t.Snooze)},
 		{post, "/tickets/{ticket}/spam", operator, ticket(t.MarkSpam)},
 		{post, "/tickets/{ticket}/draft", operator, ticket(t.DiscardDraft)},
+		{post, "/tickets/{ticket}/share-draft", operator, ticket(t.ShareDraft)},
 		{post, "/tickets/{ticket}/kept", operator, form(ticket(t.SaveDraft))},
 		{post, "/tickets/{ticket}/entries/{entry}/{what}", operator, ticket(t.ChangeEntry)},
 		{get, "/tickets/{ticket}/entries/{entry}/original", operator, session.WithRecord(t.LoadMailEntry, t.OriginalPage)},

@@ -147,6 +147,7 @@ var pageRights = []pageRight{
 	{route: "POST /tickets/{ticket}/postpone", least: operator, does: changes},
 	{route: "POST /tickets/{ticket}/spam", least: operator, does: changes},
 	{route: "POST /tickets/{ticket}/draft", least: operator, does: nothing},
+	{route: "POST /tickets/{ticket}/share-draft", least: operator, does: nothing},
 	{route: "POST /tickets/{ticket}/kept", least: operator, does: nothing},
 	{route: "POST /tickets/{ticket}/entries/{entry}/{what}", least: operator, does: nothing},
 	{route: "GET /tickets/{ticket}/entries/{entry}/original", least: operator, does: nothing},

@@ -3,12 +3,11 @@
 package board
 
 import (
-	"cmp"
 	"context"
 	"fmt"
-	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/ops/ticketops"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
 )
@@ -48,55 +47,24 @@ func (b *Board) unsentDrafts(rd desk.Reader) (drafts []unsentDraft) {
 	return drafts
 }
 
-// ticketDrafts lists a draft's reply, note and forward separately, because they have different readers.
+// ticketDrafts lists a draft's reply, note and forward.
 func ticketDrafts(rd desk.Reader, d *desk.Draft) (drafts []unsentDraft) {
 	url := fmt.Sprintf("/tickets/%d", d.Ticket)
 	if session.OrNil(rd.Ticket(d.Ticket)) == nil { // it has moved, and only the list shows its draft
 		url = "/tickets"
 	}
 
-	add := func(suffix, text, recipients string, files []string) {
-		text = cmp.Or(strings.TrimSpace(text), "(no text)")
+	for _, part := range ticketops.DraftParts(rd, d) {
 		drafts = append(drafts, unsentDraft{
-			Name:  fmt.Sprintf("Ticket %d%s", d.Ticket, suffix),
+			Name:  fmt.Sprintf("Ticket %d%s", d.Ticket, part.Suffix()),
 			URL:   url,
-			Text:  wording.FirstWords(text, draftPreviewRunes),
-			Full:  "Unsent draft" + suffix + ": " + text + recipients,
-			Files: existingUploads(rd, files),
+			Text:  wording.FirstWords(part.Text, draftPreviewRunes),
+			Full:  part.NoteText(),
+			Files: part.Files,
 			Field: ticketField(d.Ticket),
 		})
 	}
-
-	if d.HasReply() {
-		recipients := recipientLine("Cc", d.Also)
-		if d.Options.Chosen {
-			recipients = recipientLine("To", strings.Join(d.To, ", ")) + recipients
-		}
-		add("", d.Text(), recipients, d.Options.Files)
-	}
-	if d.HasNote() {
-		add(" (internal note)", d.Note, "", d.NoteFiles)
-	}
-	if f := d.Forward; !f.Empty() {
-		add(" (forward)", f.Text, recipientLine("To", f.To)+recipientLine("Cc", f.Cc), f.Files)
-	}
 	return drafts
-}
-
-func recipientLine(header, addresses string) string {
-	if addresses == "" {
-		return ""
-	}
-	return "\n" + header + ": " + addresses
-}
-
-func existingUploads(rd desk.Reader, ids []string) (files []*desk.File) {
-	for _, id := range ids {
-		if f := session.OrNil(rd.Upload(id)); f != nil {
-			files = append(files, f)
-		}
-	}
-	return files
 }
 
 // stopWriting clears the user's typing indicators in tickets. They also expire, so a failure does not

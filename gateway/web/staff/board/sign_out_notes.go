@@ -35,8 +35,10 @@ func noteFileChoices(r *http.Request, rd desk.Reader, ticket uint64) (choices []
 	}
 
 	chosen := r.PostForm[filesPrefix+notePrefix+ticketField(ticket)]
-	for _, f := range existingUploads(rd, slices.Concat(d.Options.Files, d.NoteFiles, d.Forward.Files)) {
-		choices = append(choices, form.NewChoice(f.ID, f.Name, slices.Contains(chosen, f.ID)))
+	for _, part := range ticketops.DraftParts(rd, d) {
+		for _, f := range part.Files {
+			choices = append(choices, form.NewChoice(f.ID, f.Name, slices.Contains(chosen, f.ID)))
+		}
 	}
 	return choices
 }

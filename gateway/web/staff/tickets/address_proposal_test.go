@@ -133,9 +133,9 @@ func TestCcCopyIsNotShownAsSentToThePatron(t *testing.T) {
 	}
 }
 
-// An empty address means "unchanged", so the form must not let it pass for a removal.
+// Below level 18 an empty address means "unchanged", so the form must not let it pass for a removal.
 func TestPatronFormRequiresAnExistingAddress(t *testing.T) {
-	l := stafftest.NewLibrary(t)
+	l := libraryAtFloor(t)
 	_, ticket, _ := proposeAddress(l)
 	got := l.As("ana").Get(stafftest.TicketURL(ticket)).Body
 	if want := `value="ada@x.test" maxlength="254" required`; !strings.Contains(got, want) {

@@ -38,6 +38,7 @@ type awayData struct {
 
 	For        *desk.Staff // the colleague whom the form is for; nil if it is the user's own
 	Colleagues []awayRow   // those whose out-of-office dates the user may set
+	Drafts     []awayDraft // only on the user's own form
 }
 
 // awayRow is a colleague in the list below the out-of-office form.
@@ -94,6 +95,9 @@ func (p *Pages) showAway(w http.ResponseWriter, r *http.Request, who *session.Id
 		staff := p.WithOutOfOffice(rd, session.ReadColleagues(rd, department, desk.RoleOperator, outOfOffice.Deputy))
 		data.MorePeople = staff.More
 		data.Deputies = staff.Only(func(m *desk.Staff) bool { return m.Account != member.Account }).Choices(outOfOffice.Deputy)
+		if data.For == nil {
+			data.Drafts = readAwayDrafts(rd)
+		}
 		if data.For == nil && who.Role >= desk.RoleLead {
 			data.Colleagues = p.readColleaguesOutOfOffice(rd, who)
 		}
@@ -172,7 +176,11 @@ func (p *Pages) SetOutOfOffice(w http.ResponseWriter, r *http.Request, who *sess
 	}
 
 	notice, _ := desk.Get(r.Context(), p.Store, who.Actor, func(rd desk.Reader) string { // it is saved either way
-		return coveredTicketsNotice(rd, member.Account, deputy)
+		notice := coveredTicketsNotice(rd, member.Account, deputy)
+		if member.Account == who.Account && cmd.OutOfOffice.Until != 0 {
+			notice += privateDraftsNotice(rd)
+		}
+		return notice
 	})
 	return p.RedirectWithSuccess(w, r, path, message+notice)
 }

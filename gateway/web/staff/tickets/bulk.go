@@ -62,6 +62,20 @@ func (p *Pages) finishBulk(
 	return p.RedirectWithError(w, r, to, fmt.Sprintf("%s; %d skipped: %s.", text, refused, why))
 }
 
+// finishTickets is finishBulk for an edit of the selected tickets. remark is a further sentence, or "".
+func (p *Pages) finishTickets(
+	w http.ResponseWriter, r *http.Request, to string, result ticketops.BulkResult, action, remark, why string,
+) error {
+	if result.Done+len(result.Refused) == 0 && len(parseSelection(r.PostForm["ticket"])) > 0 {
+		return p.RedirectWithError(w, r, to, "Nothing was changed: the tickets are already "+action+", or no longer available.")
+	}
+
+	if result.SnoozesEnded > 0 {
+		remark = sentences("This ended "+wording.Count(result.SnoozesEnded, "snooze")+".", remark)
+	}
+	return p.finishBulk(w, r, to, result.Done, len(result.Refused), "ticket", withRemark(action, remark), why)
+}
+
 // withRemark appends a sentence, which may be empty, to the action of finishBulk.
 func withRemark(action, sentence string) string {
 	if sentence == "" {
@@ -132,15 +146,17 @@ func (p *Pages) AssignMany(w http.ResponseWriter, r *http.Request, who *session.
 	}
 
 	action := "unassigned"
+	remark := ""
 	if to != "" {
 		name, err := desk.Get(r.Context(), p.Store, who.Actor, func(rd desk.Reader) string { return session.StaffName(rd, to) })
 		if err != nil {
 			return err
 		}
-		action = withRemark("assigned to "+name, p.ops(r, who).OutOfOfficeNotice(r.Context(), to, p.Now(), result.Change.Tickets()...))
+		action = "assigned to " + name
+		remark = p.ops(r, who).OutOfOfficeNotice(r.Context(), to, p.Now(), result.Change.Tickets()...)
 	}
 
-	return p.finishBulk(w, r, withUndo(listURL(r), result.Change), result.Done, len(result.Refused), "ticket", action,
+	return p.finishTickets(w, r, withUndo(listURL(r), result.Change), result, action, remark,
 		"the ticket or assignee is no longer available")
 }
 
@@ -156,17 +172,17 @@ func (p *Pages) MoveMany(w http.ResponseWriter, r *http.Request, who *session.Id
 	if err != nil {
 		return err
 	}
-	if len(numbers) > 0 && result.Done+len(result.Refused) == 0 {
-		return p.RedirectWithError(w, r, listURL(r), "Nothing was changed: the tickets are already in that department, or no longer available.")
-	}
 
 	action := "moved"
-	if len(result.Change.Tickets()) < result.Done {
+	switch {
+	case result.Done == 0:
+		action = "in that department"
+	case len(result.Change.Tickets()) < result.Done:
 		action = "moved to a department whose tickets you can’t access"
 	}
 
 	to := withUndo(listURL(r), result.Change)
-	return p.finishBulk(w, r, to, result.Done, len(result.Refused), "ticket", action, "that department can’t take them")
+	return p.finishTickets(w, r, to, result, action, "", "that department can’t take them")
 }
 
 // TagMany handles POST /tickets/tag.
@@ -205,7 +221,7 @@ func (p *Pages) editMany(w http.ResponseWriter, r *http.Request, who *session.Id
 	}
 
 	to := withUndo(listURL(r), result.Change)
-	return p.finishBulk(w, r, to, result.Done, len(result.Refused), "ticket", string(result.Change.Action), why)
+	return p.finishTickets(w, r, to, result, string(result.Change.Action), "", why)
 }
 
 // listURL returns the URL of the ticket list from which a form was submitted.

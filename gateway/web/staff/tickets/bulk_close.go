@@ -24,6 +24,7 @@ const (
 type closeConfirmation struct {
 	Tickets []ticketRow
 	Seen    string // event seq of the list in which they were selected
+	Undo    string // token for the tickets that were closed at once
 }
 
 // CloseMany handles POST /tickets/close. It skips tickets with a held email or a look-up. Unless "no-answer" is
@@ -42,7 +43,6 @@ func (p *Pages) CloseMany(w http.ResponseWriter, r *http.Request, who *session.I
 	if err != nil {
 		return err
 	}
-	lookUps := len(selected) - len(closable)
 
 	edit := ticketops.SetStatus(desk.TicketClosed, noAnswer, seenSeq(r))
 	result, err := p.ops(r, who).ApplyAll(r.Context(), closable, edit)
@@ -50,7 +50,8 @@ func (p *Pages) CloseMany(w http.ResponseWriter, r *http.Request, who *session.I
 		return err
 	}
 
-	to, _ := url.Parse(withUndo(listURL(r), result.Change)) // validated by listURL
+	change := result.Change.Including(ticketops.ParseChange(r.PostFormValue("undo")))
+	to, _ := url.Parse(withUndo(listURL(r), change)) // validated by listURL
 	q := to.Query()
 	for _, refused := range result.Refused {
 		if refused.Reason.Field == desk.FieldUnanswered {
@@ -62,17 +63,22 @@ func (p *Pages) CloseMany(w http.ResponseWriter, r *http.Request, who *session.I
 	const checkPerson = "a patron was looked up by name, so open their ticket to close it or choose Wrong person"
 	if len(result.Refused) == 0 {
 		why = checkPerson
-	} else if lookUps > 0 {
+	} else if len(closable) < len(selected) {
 		why += ", or " + checkPerson
+	}
+	for _, n := range selected {
+		if !slices.Contains(closable, n) {
+			result.Refused = append(result.Refused, ticketops.Refused{Ticket: n})
+		}
 	}
 
 	to.RawQuery = q.Encode()
-	return p.finishBulk(w, r, to.String(), result.Done, len(result.Refused)+lookUps, "ticket", "closed", why)
+	return p.finishTickets(w, r, to.String(), result, "closed", "", why)
 }
 
 // readCloseConfirmation loads the tickets that CloseMany has put in the list's URL.
 func readCloseConfirmation(rd desk.Reader, q url.Values) closeConfirmation {
-	c := closeConfirmation{Seen: q.Get(seenParam)}
+	c := closeConfirmation{Seen: q.Get(seenParam), Undo: q.Get("undo")}
 	for _, n := range parseSelection(q[unansweredParam]) {
 		if t := session.OrNil(rd.Ticket(n)); t != nil && t.State != desk.TicketClosed {
 			c.Tickets = append(c.Tickets, ticketRow{Ticket: t, Preview: readPreview(rd, t), Danger: danger.FlagsTicket(rd, t)})

@@ -75,7 +75,7 @@ func (p *Pages) Merge(w http.ResponseWriter, r *http.Request, who *session.Ident
 		return p.finish(w, r, n, "Tickets merged.", err)
 	}
 
-	return p.RedirectWithSuccess(w, r, withUndo(returnURL(r, result.Ticket.Number), result.Change), "Tickets merged.")
+	return p.RedirectWithSuccess(w, r, withUndo(returnURL(r, result.Ticket.Number), result.Change), sentences("Tickets merged.", result.Notice))
 }
 
 // maxMergeOffers limits the tickets offered for merging. Others can be entered by number.

@@ -6,6 +6,7 @@ import (
 	"context"
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 
 	"refdesk/cluster/desk"
@@ -54,7 +55,12 @@ func (p *Pages) finishEdit(w http.ResponseWriter, r *http.Request, n uint64, res
 	case err != nil:
 		return p.finish(w, r, n, text, err)
 	case result.Ticket == nil:
-		return p.RedirectWithSuccess(w, r, originListURL(r), strings.TrimSpace(fmt.Sprintf("Ticket %d was transferred. %s", n, result.Warning)))
+		return p.RedirectWithSuccess(w, r, originListURL(r), sentences(fmt.Sprintf("Ticket %d was transferred.", n), result.Notice, result.Warning))
 	}
-	return p.RedirectWithSuccess(w, r, withUndo(returnURL(r, n), result.Change), strings.TrimSpace(text+" "+result.Warning))
+	return p.RedirectWithSuccess(w, r, withUndo(returnURL(r, n), result.Change), sentences(text, result.Notice, result.Warning))
+}
+
+// sentences joins the parts of a message that are not empty.
+func sentences(parts ...string) string {
+	return strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), " ")
 }

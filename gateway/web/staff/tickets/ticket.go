@@ -49,6 +49,7 @@ type ticketData struct {
 	MergePreview   *mergePreview
 	OffList        offListView
 	Unanswered     bool        // a patron is waiting for an answer
+	UndoClose      string      // token that undoes Close without reply; "" if the desk has no record of it
 	Seen           uint64      // event seq at which the page was read
 	Draft          *desk.Draft // the user's draft; never nil
 	Typists        writersView
@@ -332,6 +333,10 @@ func (p *Pages) readTicket(rd desk.Reader, r *http.Request, ticket *desk.Ticket,
 	}
 
 	t.Unanswered = len(rd.ReplyWaits(ticket)) > 0
+	if change := ticketops.NoAnswerChange(ticket); len(change.Tickets()) > 0 {
+		t.UndoClose = change.String()
+	}
+
 	t.Seen = rd.Cursor().Seq
 	found := rd.Thread(ticket, session.RequestedPage(r))
 	t.Paging = session.NewPaging(r, ticketURL(ticket.Number), found, "Newer messages", "Older messages")
@@ -519,7 +524,7 @@ func (p *Pages) entryView(rd desk.Reader, t *ticketData, e *desk.TicketEntry) en
 	queued := e.Mail == desk.OutToCompose || e.Mail == desk.OutQueued
 	view.CanUndo = e.Purpose == desk.MailAnswer && queued && p.Now() < e.HoldUntil
 	view.UndoMillis = e.HoldUntil.Sub(p.Now()).Milliseconds()
-	view.CanUse = usableInReply(t.Ticket, e)
+	view.CanUse = usableInReply(t.Ticket, e) || isUsableDraftNote(t.Ticket, e)
 	view.Doubt = e.Mail == desk.OutUnconfirmed
 	view.Resend = rd.CanResend(e)
 	if delivery == desk.OutCaptured && p.capturesMail() { // expected in the demo
@@ -544,6 +549,13 @@ func systemEntryText(rd desk.Reader, e *desk.TicketEntry) string {
 		return wording.RequesterRemovedInChat(e.Ref)
 	case desk.AssignedToStaff:
 		return "Assigned to " + session.StaffName(rd, e.Target) + "."
+	case desk.AssignmentUndone:
+		if e.Target == "" {
+			return "The assignment was undone."
+		}
+		return "The assignment was undone. Back with " + session.StaffName(rd, e.Target) + "."
+	case desk.SnoozeEndedEarly, desk.SnoozeRestored:
+		return ticketops.SnoozeEntryText(rd, e)
 	case "mail-failed":
 		if wording.WasMailCancelled(rd, e.Ref) {
 			return "An email was stopped before sending."

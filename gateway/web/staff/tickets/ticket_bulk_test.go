@@ -67,7 +67,7 @@ func TestUndoNeedsFingerprint(t *testing.T) {
 func TestBulkChecksPermissions(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	a := l.OpenTicket("Lost my card", "a@example.org")
-	l.As("dora").PostAndFollow("/tickets/close", "key", "close-01234567", "ticket", stafftest.Decimal(a)).AssertContains(t, http.StatusOK, "Nothing was selected")
+	l.As("dora").PostAndFollow("/tickets/close", "key", "close-01234567", "ticket", stafftest.Decimal(a)).AssertContains(t, http.StatusOK, "no longer available")
 	token := "closed:" + stafftest.Decimal(a) + "~" + ticketops.Fingerprint(l.ReadTicket(a)) + ".open"
 	l.As("dora").PostAndFollow("/tickets/restore", "key", "close-12345678", "undo", token).AssertContains(t, http.StatusOK, "Nothing was changed")
 	if got := l.TicketStates(a); got[0] != desk.TicketNew {

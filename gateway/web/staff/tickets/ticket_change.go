@@ -85,7 +85,7 @@ func (p *Pages) Reply(w http.ResponseWriter, r *http.Request, who *session.Ident
 	}
 
 	confirmed := r.PostFormValue("sure") != ""
-	_, err = p.ops(r, who).Reply(r.Context(), ticketops.Reply{Message: answer, Files: typed.files, Confirmed: confirmed})
+	sent, err := p.ops(r, who).Reply(r.Context(), ticketops.Reply{Message: answer, Files: typed.files, Confirmed: confirmed})
 	if isSuperseded(err) {
 		return p.showTicket(w, r, who, n, typed)
 	}
@@ -113,7 +113,9 @@ func (p *Pages) Reply(w http.ResponseWriter, r *http.Request, who *session.Ident
 	if err != nil {
 		return p.finish(w, r, n, "", err)
 	}
-	return p.RedirectWithSuccess(w, r, afterSend(returnURL(r, n)), p.replyConfirmation(r, who, n))
+
+	confirmation := sentences(p.replyConfirmation(r, who, n), p.ops(r, who).SnoozeNotice(r.Context(), sent))
+	return p.RedirectWithSuccess(w, r, afterSend(returnURL(r, n)), confirmation)
 }
 
 // formRecipients returns the reply form's checked recipients and Cc addresses. explicit is false if
@@ -178,8 +180,8 @@ func (p *Pages) SetState(w http.ResponseWriter, r *http.Request, who *session.Id
 	noAnswer := r.PostFormValue("no-answer") != ""
 	edit := ticketops.SetStatus(status, noAnswer, seenSeq(r))
 	if noAnswer && status == desk.TicketClosed { // the ticket page has its own undo for this
-		_, err := p.ops(r, who).Apply(r.Context(), n, edit)
-		return p.finish(w, r, n, "Ticket closed without a reply.", err)
+		result, err := p.ops(r, who).Apply(r.Context(), n, edit)
+		return p.finish(w, r, n, sentences("Ticket closed without a reply.", result.Notice), err)
 	}
 
 	return p.edit(w, r, who, n, edit, "Status changed to "+statusLabels[status]+".")
@@ -282,6 +284,8 @@ func (p *Pages) ChangeEntry(w http.ResponseWriter, r *http.Request, who *session
 		return p.undoSend(w, r, who, entry)
 	case "use":
 		return p.useInReply(w, r, who, entry)
+	case "use-draft":
+		return p.useDraftNote(w, r, who, entry)
 	case "reuse":
 		return p.reuseReply(w, r, who, entry)
 	case "forward-again":

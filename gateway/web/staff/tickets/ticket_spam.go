@@ -17,8 +17,8 @@ func (p *Pages) MarkSpam(w http.ResponseWriter, r *http.Request, who *session.Id
 		message = "Ticket marked as spam."
 	}
 
-	_, err := p.ops(r, who).Apply(r.Context(), n, ticketops.SetSpam(spam, seenSeq(r)))
-	return p.finish(w, r, n, message, err)
+	result, err := p.ops(r, who).Apply(r.Context(), n, ticketops.SetSpam(spam, seenSeq(r)))
+	return p.finish(w, r, n, sentences(message, result.Notice), err)
 }
 
 // MarkManySpam handles POST /tickets/spam, the bulk version of MarkSpam.
