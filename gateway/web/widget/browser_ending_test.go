@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/web/webtest"
 )
 
 func TestBrowserStarsKeepComment(t *testing.T) {
@@ -61,6 +62,20 @@ func TestBrowserTranscriptLinkIsSentAgain(t *testing.T) {
 	}
 	if len(ids) != 2 {
 		t.Errorf("got %d different emails, want 2", len(ids))
+	}
+}
+
+func TestBrowserWrappedEndingButtonsDoNotTouch(t *testing.T) {
+	t.Parallel()
+	const gap = `$("#back").getBoundingClientRect().top - $("#again").getBoundingClientRect().bottom`
+	c := newPublicComputer(t)
+	c.Resize(320, webtest.PhoneHeight)
+	c.start("/chat/reference")
+	c.run(endChat)
+	c.until(`$("#back") && ` + gap + ` > -1`) // on a row of its own
+
+	if !c.isTrue(gap + ` >= 4`) {
+		t.Error("Go back to this chat touches Start a new chat")
 	}
 }
 
