@@ -77,6 +77,9 @@ func canResend(src ReadTx, e *TicketEntry) bool {
 	return e.Mail == OutFailed || e.Mail == OutUnconfirmed || deliveryOf(src, e) == OutCaptured
 }
 
+// RequesterBounced reports whether an email to the requester's current address could not be delivered.
+func (t *Ticket) RequesterBounced() bool { return containsAddress(t.Failed, t.Email) }
+
 // clearFailedAddresses removes the recipients that a server has accepted from Ticket.Failed. A
 // later bounce adds them again.
 func (s *state) clearFailedAddresses(m *MailOut, refused []string) {

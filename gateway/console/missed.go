@@ -100,12 +100,17 @@ func (s *snapshot) missedTicketRow(m triage.Missed) chatRow {
 		assignee = "with " + s.nameOrYou(m.Ticket.Assignee)
 	}
 
+	details := []string{"now a ticket", "unanswered for " + wording.ShortDuration(s.now.Sub(m.At)), assignee}
+	if m.Ticket.RequesterBounced() {
+		details = append(details, "email not delivered")
+	}
+
 	return chatRow{
 		entry:      listEntry{command: "claim", target: m.Ticket.Number, openOnly: true},
 		name:       inlineName(ticketPatronName(m.Ticket)),
 		department: m.Ticket.Department,
 		danger:     m.Danger,
-		details:    []string{"now a ticket", "unanswered for " + wording.ShortDuration(s.now.Sub(m.At)), assignee},
+		details:    details,
 		question:   m.Ticket.Subject,
 	}
 }

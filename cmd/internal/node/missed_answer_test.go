@@ -67,3 +67,26 @@ func TestMissedListSaysThatMessagesWereEmailed(t *testing.T) {
 	d.staffPage("/missed/restore", url.Values{"chats": {"1"}})
 	d.assertShows(d.staffPage("/missed", nil), "last messages were emailed")
 }
+
+func TestBouncePutsMissedChatsTicketBackOnList(t *testing.T) {
+	d := newChatMailDesk(t)
+	d.ask("mara@"+unknownDomain, "Tithes?").leave()
+	isListed := func() bool { return strings.Contains(d.staffPage("/missed", nil), "Answer ticket 2") }
+	testenv.Eventually(t, "the ticket is listed", isListed)
+
+	d.as("ben", &desk.ReplyTicket{Ticket: 2, Text: "In the Quenby room."})
+	if isListed() {
+		t.Fatal("got a listed ticket after a reply, want none")
+	}
+
+	d.advance(2 * time.Minute)
+	testenv.Eventually(t, "the bounce puts the ticket back", isListed)
+	d.assertShows(d.staffPage("/missed", nil), "email not delivered")
+	d.typeInClient("desk", "!missed", "email not delivered")
+
+	d.staffPage("/tickets/2/requester", url.Values{"email": {studentAddress}})
+	d.as("ben", &desk.ReplyTicket{Ticket: 2, Text: "In the Quenby room."})
+	if isListed() {
+		t.Error("got a listed ticket after a reply to the corrected address, want none")
+	}
+}
