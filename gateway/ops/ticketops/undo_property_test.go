@@ -7,6 +7,7 @@ import (
 	"flag"
 	"fmt"
 	"math/rand/v2"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -28,6 +29,7 @@ type world struct {
 	tickets []uint64
 	mails   int
 	log     []string
+	origin  *world // the one that it was cloned from
 }
 
 func pick[T any](w *world, values ...T) T { return values[w.random.IntN(len(values))] }
@@ -211,7 +213,12 @@ func (w *world) undo(o Ops, c Change) BulkResult {
 }
 
 func (w *world) clone() *world {
-	return &world{Store: w.Clone(), t: w.t, random: w.random, tickets: slices.Clone(w.tickets), mails: w.mails, log: slices.Clone(w.log)}
+	c := *w
+	c.Store = w.Clone()
+	c.tickets = slices.Clone(w.tickets)
+	c.log = slices.Clone(w.log)
+	c.origin = w
+	return &c
 }
 
 // failFunc reports a failure, unless one of its kind has been reported.
@@ -249,16 +256,18 @@ func forEachAction(t *testing.T, level uint64, check func(w *world, o Ops, c Cha
 	}
 }
 
+func (w *world) entries(number uint64) (entries []*desk.TicketEntry) {
+	w.read(func(rd desk.Reader) { entries, _ = rd.Entries(number, 0, 1000) })
+	return entries
+}
+
 // lastAssignment returns the last entry of a ticket that says who has it.
 func (w *world) lastAssignment(number uint64) (last desk.TicketEntry) {
-	w.read(func(rd desk.Reader) {
-		entries, _ := rd.Entries(number, 0, 1000)
-		for _, e := range entries {
-			if e.What == desk.AssignedToStaff || e.What == desk.MovedToDepartment || e.What == desk.AssignmentUndone {
-				last = *e
-			}
+	for _, e := range w.entries(number) {
+		if e.What == desk.AssignedToStaff || e.What == desk.MovedToDepartment || e.What == desk.AssignmentUndone {
+			last = *e
 		}
-	})
+	}
 	return last
 }
 
@@ -279,6 +288,13 @@ func TestUndoLeavesTicketsAsTheyWere(t *testing.T) {
 			}
 			if e := w.lastAssignment(n); e.N > before[n].Entries && e.What != desk.AssignmentUndone {
 				fail("thread", "ticket %d: the last assignment in the thread is %q, want its undo", n, e.What)
+			}
+
+			entries := w.entries(n)
+			for i, want := range w.origin.entries(n) {
+				if !reflect.DeepEqual(entries[i], want) {
+					fail("entry", "got %+v, want %+v", entries[i], want)
+				}
 			}
 			if after.Entries < changed[n].Entries {
 				fail("entries", "ticket %d has %d entries, want at least %d", n, after.Entries, changed[n].Entries)

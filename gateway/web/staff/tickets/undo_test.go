@@ -4,6 +4,7 @@ package tickets_test
 
 import (
 	"net/http"
+	"strings"
 	"testing"
 	"time"
 
@@ -52,7 +53,9 @@ func TestUndoOfBulkCloseIncludesTheTicketsThatNeededNoConfirmation(t *testing.T)
 
 	ana := l.As("ana")
 	page := ana.PostAndFollow("/tickets/close", "ticket", stafftest.Decimal(answered), "ticket", stafftest.Decimal(waiting))
-	page = ana.PostAndFollow("/tickets/close", "ticket", stafftest.Decimal(waiting), "no-answer", "1", "undo", page.Value("undo"))
+	_, confirmation, _ := strings.Cut(page.Body, `id="close-unanswered"`)
+	page.Body, _, _ = strings.Cut(confirmation, "</form>")
+	page = ana.PostAndFollow("/tickets/close", "ticket", page.Value("ticket"), "no-answer", "1", "undo", page.Value("undo"))
 	submitForm(ana, page, "/tickets/restore").AssertContains(t, http.StatusOK, "2 tickets restored.")
 	if got := l.TicketStates(answered, waiting); got[0] != desk.TicketPending || got[1] != desk.TicketNew {
 		t.Errorf("states = %v, want pending and new", got)
