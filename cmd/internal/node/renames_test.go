@@ -99,16 +99,18 @@ func TestDepartmentFormKeepsRenamedTags(t *testing.T) {
 	d.staffPage(path, form)
 	assertSaved("Map Room", "globes", "fines", "scans")
 
-	for _, edit := range [][2]string{{"name", "Charts"}, {"tags", "globes\nfees\nscans\nplans"}} {
-		form = open()
-		if edit[0] == "name" {
-			rename("fines", "fees")
-		}
-		colleague := open()
-		colleague.Set(edit[0], edit[1])
-		d.staffPage(path, colleague)
-		d.staffPage(path, read(d.postRefused(path, form, http.StatusConflict)))
-	}
+	// A colleague's edit stays if the user has left that field alone, and is a conflict otherwise.
+	form = open()
+	rename("fines", "fees")
+	d.saveForm(path, url.Values{"name": {"Charts"}, "tags": {"globes\nfees\nscans\nprints"}})
+	d.staffPage(path, form)
+	assertSaved("Charts", "globes", "fees", "scans", "prints")
+
+	form = open()
+	form.Set("name", "Map Room")
+	form.Set("tags", "globes\nfees\nscans\nplans")
+	d.saveForm(path, url.Values{"tags": {"globes\nfees\nscans"}})
+	d.staffPage(path, read(d.postRefused(path, form, http.StatusConflict)))
 	assertSaved("Map Room", "globes", "fees", "scans", "plans")
 
 	form = open()

@@ -49,7 +49,6 @@ type departmentData struct {
 	NoticeForm staffNoticeForm
 
 	StoredRetention uint64   // days; the page asks before shortening it
-	storedTags      []string // the list that Tags is based on
 	warnings        []string // see DoneWithWarnings
 }
 
@@ -62,10 +61,14 @@ func (p *Pages) Department(r *http.Request, who *session.Identity) (*desk.Depart
 func (p *Pages) DepartmentPage(
 	w http.ResponseWriter, r *http.Request, who *session.Identity, dept *desk.Department,
 ) error {
-	data := departmentData{
+	return p.showDepartment(w, r, who, newDepartmentData(dept), nil)
+}
+
+// newDepartmentData returns the form of a stored department.
+func newDepartmentData(dept *desk.Department) departmentData {
+	return departmentData{
 		Department:     dept,
-		Tags:           strings.Join(dept.Tags, "\n"),
-		storedTags:     dept.Tags,
+		Tags:           joinLines(dept.Tags),
 		Days:           openingDays(dept.Hours),
 		Retention:      form.FormatNonZero(dept.Retention),
 		Deadline:       form.FormatNonZero(dept.Deadline),
@@ -74,7 +77,6 @@ func (p *Pages) DepartmentPage(
 		OutageEnd:      adminops.OutageEnd(dept),
 		NoticeForm:     staffNoticeForm{End: adminops.StaffNoticeEnd(dept)},
 	}
-	return p.showDepartment(w, r, who, data, nil)
 }
 
 func (p *Pages) showDepartment(
@@ -99,13 +101,13 @@ func (p *Pages) showDepartment(
 		}
 
 		if stored, err := rd.Department(dept.ID); err == nil {
+			data.Seen = versionOf(rd, stored, who.Admin()).String()
 			data.StoredRetention = cmp.Or(stored.Retention, desk.DefaultRetentionDays)
 			data.NeedsMembers = who.Admin() && needsMembers(rd, stored)
 			data.Holidays = readHolidays(rd, *stored, p.Config.Now())
 		}
 		data.readStaffNotice(rd)
 
-		data.Seen = departmentVersion{departmentFingerprint(rd, dept.ID), data.storedTags}.String()
 		if formErr == nil {
 			data.Special = rd.SpecialHours(dept.ID)
 			data.SpecialDays = rota.SpecialHoursOf(rd, dept.ID)
@@ -143,6 +145,13 @@ func needsMembers(rd desk.Reader, d *desk.Department) bool {
 func (p *Pages) SetDepartment(
 	w http.ResponseWriter, r *http.Request, who *session.Identity, dept *desk.Department,
 ) error {
+	conflicts, err := desk.Get(r.Context(), p, who.Actor, func(rd desk.Reader) []string {
+		return rebaseForm(rd, dept, who.Admin(), r.PostForm)
+	})
+	if err != nil {
+		return err
+	}
+
 	data := departmentData{
 		Department: dept,
 		Tags:       form.Text(r.PostFormValue("tags")),
@@ -152,7 +161,7 @@ func (p *Pages) SetDepartment(
 		CloseDays:  formatCloseAfter(dept),
 	}
 	stored := *dept
-	if err := p.changeDepartment(r, who, &data); err != nil {
+	if err := p.changeDepartment(r, who, &data, conflicts); err != nil {
 		return p.showDepartment(w, r, who, data, err)
 	}
 
@@ -161,8 +170,8 @@ func (p *Pages) SetDepartment(
 	return p.DoneWithWarnings(w, r, "/departments/"+dept.ID, dept.Name+" was saved.", data.warnings...)
 }
 
-// changeDepartment applies the form to a department.
-func (p *Pages) changeDepartment(r *http.Request, who *session.Identity, data *departmentData) (formErr error) {
+// changeDepartment applies the form to a department. conflicts is the result of rebaseForm.
+func (p *Pages) changeDepartment(r *http.Request, who *session.Identity, data *departmentData, conflicts []string) (formErr error) {
 	dept := data.Department
 	dept.Name = form.Field(r, "name")
 	dept.PublicName = form.Field(r, "public_name")
@@ -181,17 +190,10 @@ func (p *Pages) changeDepartment(r *http.Request, who *session.Identity, data *d
 		formErr = cmp.Or(formErr, p.parseAdminFields(r, who, data), parseCloseAfter(r, data))
 	}
 
-	conflicts, err := desk.Read(r.Context(), p, who.Actor, func(rd desk.Reader) (bool, error) {
-		return data.rebase(rd, r.PostFormValue("seen"))
-	})
-	if err != nil {
-		return err
-	}
-
 	// A conflict takes precedence over validation errors: the form is shown again with the current
 	// fingerprint, so this is the only chance to report it.
-	if conflicts && !p.IsResubmitted(r, who) {
-		return form.Stale("this department")
+	if len(conflicts) > 0 && !p.IsResubmitted(r, who) {
+		return conflictError(conflicts)
 	}
 	if formErr != nil {
 		return formErr
@@ -199,7 +201,7 @@ func (p *Pages) changeDepartment(r *http.Request, who *session.Identity, data *d
 
 	dept.Retention = form.ParseNumberField(data.Retention)
 	dept.Deadline = desk.Seconds(data.Deadline)
-	_, err = p.FormManager(r, who).SetDepartment(r.Context(), *dept, &data.Special)
+	_, err := p.FormManager(r, who).SetDepartment(r.Context(), *dept, &data.Special)
 	return err
 }
 

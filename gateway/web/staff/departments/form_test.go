@@ -40,8 +40,8 @@ func TestDepartmentConflictPrecedesValidation(t *testing.T) {
 	rosa.SaveAndFollow(path, "name", "Enquiries", "zone", "UTC")
 
 	for _, field := range []string{"colleague", "within", "deadline", "retention", "zone"} {
-		p := rosa.Save(path, "seen", stale, "name", "Reference", field, "typo")
-		p.AssertContains(t, http.StatusConflict, "in the meantime")
+		p := rosa.Save(path, "seen", stale, "name", "Help desk", field, "typo")
+		p.AssertContains(t, http.StatusConflict, "“Name”", "in the meantime")
 		if got := p.Value(field); got != "typo" {
 			t.Errorf("%s = %q, want typo", field, got)
 		}

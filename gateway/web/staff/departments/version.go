@@ -4,74 +4,89 @@ package departments
 
 import (
 	"encoding/base64"
+	"maps"
+	"net/url"
 	"slices"
 	"strings"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/web/staff/form"
+	"refdesk/gateway/wording"
 )
 
 // departmentVersion is what a department's form was based on. The form submits it in the field "seen".
 type departmentVersion struct {
-	fingerprint string   // see departmentFingerprint
-	tags        []string // in full, so that a rename can be told from an edit
+	fingerprints []string // of storedControls, in order
+	tags         []string // in full, so that a rename can be told from an edit
 }
 
-// departmentFingerprint hashes a department without its tags and what other forms edit. It also
-// changes if the department is gone.
-func departmentFingerprint(rd desk.Reader, id string) string {
-	stored, _ := rd.Department(id)
-	if stored != nil {
-		edited := *stored
-		edited.Periods = nil
-		edited.Tags = nil
-		edited.FormerTags = nil
-		edited.ReferenceTopics = nil
-		edited.DirectionalTopics = nil
-		stored = &edited
+func versionOf(rd desk.Reader, stored *desk.Department, admin bool) departmentVersion {
+	version := departmentVersion{tags: stored.Tags}
+	for _, c := range storedControls(rd, stored, admin) {
+		version.fingerprints = append(version.fingerprints, c.fingerprint(c.values))
 	}
-	return form.Fingerprint(stored, rd.SpecialHours(id))
+	return version
 }
 
 func (v departmentVersion) String() string {
-	return v.fingerprint + "." + base64.RawURLEncoding.EncodeToString([]byte(strings.Join(v.tags, "\n")))
+	return strings.Join(v.fingerprints, "-") + "." + base64.RawURLEncoding.EncodeToString([]byte(joinLines(v.tags)))
 }
 
-// parseDepartmentVersion reverses String. A malformed list of tags differs from the stored one, and so
-// counts as a conflict.
+// parseDepartmentVersion reverses String. A malformed part differs from the stored one, and so counts
+// as a conflict.
 func parseDepartmentVersion(seen string) departmentVersion {
-	fingerprint, encoded, _ := strings.Cut(seen, ".")
+	fingerprints, encoded, _ := strings.Cut(seen, ".")
 	text, _ := base64.RawURLEncoding.DecodeString(encoded)
 	tags := strings.FieldsFunc(string(text), func(r rune) bool { return r == '\n' })
-	return departmentVersion{fingerprint, tags}
+	return departmentVersion{strings.Split(fingerprints, "-"), tags}
 }
 
-// rebase bases a submitted form on the stored department, with the tags that were renamed since it was
-// opened. It reports whether the department has changed in any other way.
-func (data *departmentData) rebase(rd desk.Reader, seen string) (conflicts bool, _ error) {
-	dept := data.Department
-	stored, err := rd.Department(dept.ID)
-	if err != nil {
-		return false, err
+func joinLines(lines []string) string { return strings.Join(lines, "\n") }
+
+// rebaseForm gives the controls that the user has not changed their stored values. It returns the labels
+// of the others that have also been changed in the store since the form was opened.
+func rebaseForm(rd desk.Reader, stored *desk.Department, admin bool, submitted url.Values) (conflicts []string) {
+	if submitted.Get("seen") == "" {
+		return nil
 	}
 
-	data.storedTags = stored.Tags
-	dept.FormerTags = stored.FormerTags
-	dept.ReferenceTopics = stored.ReferenceTopics
-	dept.DirectionalTopics = stored.DirectionalTopics
+	version := parseDepartmentVersion(submitted.Get("seen"))
+	for i, c := range storedControls(rd, stored, admin) {
+		var opened string
+		if i < len(version.fingerprints) {
+			opened = version.fingerprints[i]
+		}
 
-	if seen == "" {
-		return false, nil
+		typed := c.fingerprint(submitted)
+		current := c.fingerprint(c.values)
+		switch {
+		case current == opened, current == typed:
+		case typed == opened:
+			maps.Copy(submitted, c.values)
+		default:
+			conflicts = append(conflicts, c.label)
+		}
 	}
 
-	version := parseDepartmentVersion(seen)
-	dept.Tags, conflicts = version.rebaseTags(dept.Tags, stored)
-	data.Tags = strings.Join(dept.Tags, "\n")
-	return conflicts || version.fingerprint != departmentFingerprint(rd, dept.ID), nil
+	tags, conflict := version.rebaseTags(form.Lines(submitted.Get("tags")), stored)
+	submitted.Set("tags", joinLines(tags))
+	if conflict {
+		conflicts = append(conflicts, "Tags")
+	}
+	return conflicts
 }
 
-// rebaseTags returns the list to save for the tags that were submitted in v's form, and whether a
-// colleague has changed the list other than by renaming.
+// conflictError reports the result of rebaseForm.
+func conflictError(labels []string) error {
+	var quoted []string
+	for _, label := range labels {
+		quoted = append(quoted, "“"+label+"”")
+	}
+	return form.Stale(wording.List(quoted))
+}
+
+// rebaseTags returns the list to save for the tags that were submitted in v's form, and whether both
+// its user and a colleague have changed the list, other than by renaming.
 func (v departmentVersion) rebaseTags(submitted []string, stored *desk.Department) (tags []string, conflicts bool) {
 	expected := v.followRenames(v.tags, stored)
 	conflicts = !slices.Equal(expected, stored.Tags)
@@ -79,8 +94,8 @@ func (v departmentVersion) rebaseTags(submitted []string, stored *desk.Departmen
 		conflicts = !slices.Equal(slices.Sorted(slices.Values(expected)), slices.Sorted(slices.Values(stored.Tags)))
 	}
 
-	if slices.Equal(submitted, form.Lines(strings.Join(v.tags, "\n"))) {
-		return stored.Tags, conflicts
+	if slices.Equal(submitted, form.Lines(joinLines(v.tags))) {
+		return stored.Tags, false
 	}
 	return v.followRenames(submitted, stored), conflicts
 }
