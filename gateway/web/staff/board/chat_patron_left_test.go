@@ -51,8 +51,9 @@ func TestTicketShowsItsChat(t *testing.T) {
 	}
 	p := ana.Get("/tickets/2")
 	p.AssertContains(t, http.StatusOK, "Assigned to Ana", "Have you a map of Willowmere?", "Of which year?", "Of 1921.", "Note by Ana", "ask Ben", "It is on shelf 12.", "map.pdf", "To gita@example.org")
+	thread, _, _ := strings.Cut(p.Body, "Quote their message")
 	for _, once := range []string{"It is on shelf 12.", "Of 1921.", `href="https://files.localhost/f/`} {
-		if c := strings.Count(p.Body, once); c != 1 {
+		if c := strings.Count(thread, once); c != 1 {
 			t.Errorf("%q appears %d times, want once", once, c)
 		}
 	}

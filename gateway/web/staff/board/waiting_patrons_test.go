@@ -36,7 +36,7 @@ func TestTicketShowsNewerChatMessagesBelowReply(t *testing.T) {
 	ana.Get("/tickets").AssertContains(t, http.StatusOK, "Renewals", "1 new")
 	p := ana.Get(stafftest.TicketURL(n))
 	p.InOrder(t, "How do I renew?", "In your account.", "in chat #1", "It says blocked.", "What now?")
-	if strings.Count(p.Text(), "It says blocked.") != 1 {
+	if thread, _, _ := strings.Cut(p.Text(), "Quote their message"); strings.Count(thread, "It says blocked.") != 1 {
 		t.Errorf("the message does not appear exactly once:\n%s", p.Text())
 	}
 }
