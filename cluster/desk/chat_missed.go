@@ -203,17 +203,17 @@ func (r Reader) MissedChat(chat *Chat) MissedChat {
 	return m
 }
 
-// UnansweredMissedChat reports whether a ticket continues a missed chat and awaits its first reply. A reply
-// that was not delivered does not count.
+// UnansweredMissedChat reports whether a ticket continues a missed chat and awaits its first answer. A holding
+// reply does not count, nor does a reply that was not delivered.
 func (t *Ticket) UnansweredMissedChat() bool {
 	waiting := t.List() == TicketNew || t.List() == TicketOpen
-	return t.FromMissedChat() && waiting && (t.AnsweredAt == 0 || t.firstReplyFailed())
+	return t.FromMissedChat() && waiting && (t.AnsweredAt == 0 || t.hasFirstWait())
 }
 
-// firstReplyFailed reports whether a delivery failure has resumed the wait with which the ticket began.
-func (t *Ticket) firstReplyFailed() bool {
+// hasFirstWait reports whether the wait with which the ticket began has not ended, or has resumed.
+func (t *Ticket) hasFirstWait() bool {
 	wait := t.requesterWait()
-	return wait != nil && wait.Since <= t.Opened && t.isOpenFor(ReasonUndelivered)
+	return wait != nil && wait.Since <= t.Opened
 }
 
 // ClosedButMissed reports whether a closed chat is on the list of missed chats, itself or through its

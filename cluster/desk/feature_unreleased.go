@@ -28,6 +28,9 @@ const (
 	// featureReplyEndsMissed lets a reply in a chat's ticket take the chat off the missed list.
 	featureReplyEndsMissed feature = level18
 
+	// featureHoldingKeepsMissed keeps the patron of a missed chat waiting after a holding reply in its ticket.
+	featureHoldingKeepsMissed feature = level18
+
 	// featureChangedVotes lets a visitor replace their vote on an FAQ; see VoteFAQ.Changed.
 	featureChangedVotes feature = level18
 

@@ -150,9 +150,16 @@ func (s *state) updateWaits(t *Ticket, e *TicketEntry) {
 		s.endWaits(t, e, func(string) bool { return true })
 		t.NoAnswer = e.N
 	case len(to) > 0:
-		s.endWaits(t, e, func(addr string) bool { return containsAddress(to, addr) && !e.interim })
+		isAnswer := !e.interim && !s.keepsMissedChatListed(root, e)
+		s.endWaits(t, e, func(addr string) bool { return isAnswer && containsAddress(to, addr) })
 		t.AnsweredAt = e.At
 	}
+}
+
+// keepsMissedChatListed reports whether e is a holding reply in a merge root that is on the missed list. It
+// ends no wait, so that the ticket stays open and listed, unless staff close the ticket with it.
+func (s *state) keepsMissedChatListed(root *Ticket, e *TicketEntry) bool {
+	return e.Holding && !e.closes && s.has(featureHoldingKeepsMissed) && root.UnansweredMissedChat()
 }
 
 // endWaits ends the waits of the addresses that e answers, unless they have written again since e.
