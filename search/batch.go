@@ -19,6 +19,7 @@ type batch struct {
 	chatsOf   []uint64            // tickets whose chats must be reindexed, because they share custom fields
 	hostsOf   []uint64            // tickets that have lost their text, which another ticket may have shown
 	moved     map[uint64]bool     // chats that may have joined or left the missed list; reindexed if closed
+	mailed    map[uint64]bool     // tickets whose email changed state; a resend or a bounce may move their chats
 	uploads   bool                // a file that staff attached may have been redacted
 	faqs      bool                // an FAQ or the synonyms were changed
 
@@ -40,6 +41,7 @@ func newBatch(events []desk.Event) *batch {
 		tickets:   map[uint64]bool{},
 		ticketsOf: map[uint64]bool{},
 		moved:     map[uint64]bool{},
+		mailed:    map[uint64]bool{},
 	}
 
 	for _, e := range events {
@@ -65,6 +67,7 @@ func newBatch(events []desk.Event) *batch {
 		case desk.TicketChanged:
 			b.ticketChanged(e)
 		case desk.MailStateChanged:
+			b.mailed[e.Ticket] = true
 			if e.Value == string(desk.OutUndone) && e.Ticket != 0 {
 				b.tickets[e.Ticket] = true
 			}
@@ -165,8 +168,12 @@ func (b *batch) load(r desk.Reader) error {
 // addMovedChats adds to b.chats the closed chats that may have joined or left the missed list. No one
 // event announces that, and a chat can also be listed through its ticket.
 func (b *batch) addMovedChats(r desk.Reader) {
+	changed := slices.Collect(maps.Keys(b.tickets))
+	changed = slices.AppendSeq(changed, maps.Keys(b.entries))
+	changed = slices.AppendSeq(changed, maps.Keys(b.mailed))
+
 	roots := map[uint64]bool{}
-	for _, number := range slices.Concat(slices.Collect(maps.Keys(b.tickets)), slices.Collect(maps.Keys(b.entries))) {
+	for _, number := range changed {
 		root, err := r.Ticket(number)
 		if err != nil || roots[root.Number] {
 			continue
