@@ -73,6 +73,7 @@ func closeChat(cc *commandContext, inv invocation, target *taggable) Response {
 		response.Text += " The patron hasn't had an answer, so it is listed for your colleagues to follow up."
 	case withheld != "":
 		response.Text += withheld
+		response.Withheld = true
 	case get(cc, func(r desk.Reader) bool { return hasPendingTicket(r, inv.chat) }):
 		response.Text += " " + pendingTicketWarning
 		if chat.List() == desk.Missed {

@@ -91,6 +91,7 @@ type Response struct {
 	Compact   bool // ForXMPP puts all Choices on one line
 	StepsLead bool // ForXMPP puts Next after the first line of Text
 	Online    bool // Text says that the sender is online; see Console.Briefing
+	Withheld  bool // Text says that a message was not emailed, because the patron may be in danger
 
 	// BotWarning repeats a warning in Text for the XMPP bot to send, because the conversation is leaving
 	// the roster. Monal deletes the messages of a removed contact.

@@ -53,3 +53,21 @@ func TestBrowserSavedAddressReportsWithheldMessages(t *testing.T) {
 	s.Click("#patron-save")
 	s.WaitFor(`$("#pane-lines")` + notice + ` && $("#pane-hint")` + notice)
 }
+
+func TestBrowserWithheldMessageIsReportedOnce(t *testing.T) {
+	t.Parallel()
+	const notices = `all("#pane-lines .told").filter((li) => li.textContent.includes("was not emailed"))`
+	v := stafftest.NewLive(t, lastingSessions)
+	s, chats := startShift(t, v, "Mia")
+	n := chats[0]
+	v.DoAsPatron("mine0", &desk.SetContact{Chat: n, Email: "mia@example.org"})
+	v.DoAsPatron("mine0", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "He reads my email.", Danger: true})
+	v.DoAsPatron("mine0", &desk.LeaveChat{Chat: n})
+	s.WaitFor(`$("#pane-hint").textContent.includes("Replies are not emailed")`)
+
+	v.Do("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "The refuge is on Mill Lane."})
+	s.WaitFor(notices + `.length === 1`)
+
+	s.Say("!close renewals")
+	s.WaitFor(`$("#pane-lines").textContent.includes("is closed") && ` + notices + `.length === 1`)
+}

@@ -75,6 +75,7 @@ type serverFrame struct {
 	BellOnly bool `json:"bell_only,omitempty"` // told, message: not for the top bar
 	InPane   bool `json:"in_pane,omitempty"`   // told: an open chat shows the same fact
 	Routine  bool `json:"routine,omitempty"`   // told: it leaves the top bar by itself
+	Withheld bool `json:"withheld,omitempty"`  // told: as console.Response.Withheld
 
 	Topic string `json:"topic,omitempty"` // told: it replaces the chat's earlier notification with this topic
 }
@@ -94,7 +95,8 @@ type answer struct {
 	Failed  string `json:"failed,omitempty"` // validation error that keeps the form open
 	Field   string `json:"field,omitempty"`  // the form field that Failed refers to
 
-	Confirm *formView `json:"confirm,omitempty"` // the form that completes the command
+	Confirm  *formView `json:"confirm,omitempty"`  // the form that completes the command
+	Withheld bool      `json:"withheld,omitempty"` // see console.Response.Withheld
 }
 
 // step is a follow-up action, shown as a button below an answer.
@@ -114,6 +116,8 @@ func answerOf(a console.Response) *answer {
 		Chat:    a.Chat,
 		Seq:     a.Reply.Seq,
 		Line:    a.Reply.MessageNumber,
+
+		Withheld: a.Withheld,
 	}
 
 	if a.Preview != nil {

@@ -44,6 +44,7 @@ func noticeFrame(r desk.Reader, me string, e desk.Event) serverFrame {
 
 		BellOnly: e.Kind == desk.MissedListSent || e.Kind == desk.TransferOffered, // already in the menu, or ringing
 		InPane:   chat != nil && paneShows(r, me, e, chat),
+		Withheld: e.Kind == desk.AnswerWithheld,
 		Topic:    noticeTopics[e.Kind],
 	}
 

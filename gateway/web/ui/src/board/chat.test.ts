@@ -98,3 +98,21 @@ test("a reset removes the lines that the server no longer sends, and keeps resul
   chat.takeAll([], true);
   assert.equal(chat.told[0].after, 0);
 });
+
+test("the notice that a message was not emailed is never folded, and appears once", () => {
+  const chat = new Chat(7);
+  chat.setHead({ ...head, mail_at: 1 });
+  chat.report({ text: "Will be emailed shortly.", topic: "pending-email" });
+  chat.report({ text: "Not emailed.", topic: "pending-email", withheld: true });
+  chat.setHead(head);
+  chat.report({ text: "Mia has left.", topic: "patron-presence" });
+  assert.deepEqual(told(chat), ["Not emailed.", "Mia has left."]);
+  assert.deepEqual(
+    chat.told.map((t) => t.pinned),
+    [true, false],
+  );
+
+  chat.say("Closed. Not emailed.", false, [], { command: "close", withheld: true });
+  assert.deepEqual(told(chat), ["Mia has left.", "Closed. Not emailed."]);
+  assert.equal(chat.told[1].pinned, true);
+});

@@ -3,7 +3,7 @@
 // The state of an open chat on the board. Nothing here touches the document.
 
 import { ticketText } from "./ticketform";
-import type { Answer, Head, Line, Step, Values } from "./wire";
+import type { Answer, Down, Head, Line, Step, Values } from "./wire";
 
 const undoSendMs = 60_000;
 
@@ -136,9 +136,21 @@ export class Chat {
 
     if (this.head && confirmsAddress(answer, this.head.email)) this.forgetResult("address");
 
-    const pinned = answer.command === "ticket" || answer.command === "email";
+    if (answer.withheld) this.told = this.told.filter((t: Told): boolean => !t.answer.withheld);
+
+    const pinned: boolean = answer.command === "ticket" || answer.command === "email" || Boolean(answer.withheld);
     this.told.push({ after: this.last, text, bad, steps, pinned, answer, claimed: this.head?.claimed ?? 0 });
     if (this.told.length > 50) this.told.shift();
+  }
+
+  /** Adds a notification to the log, in the place of the earlier one with its topic. */
+  report({ text, topic, button, in_pane, withheld }: Down & { type: "told" }): void {
+    if (topic) this.forgetResult(topic);
+    if (in_pane) return;
+
+    const steps: Step[] = button ? [{ label: button.label, text: "", form: button.name }] : [];
+    const answer: Answer = withheld ? { withheld } : topic ? { command: topic } : {}; // a withheld message stays so, whatever follows
+    this.say(text, false, steps, answer);
   }
 
   /** Removes the button of a step that has been taken. */

@@ -605,7 +605,7 @@ export class Dock {
 
   /** Says something about a chat: in it, if it is open on this page. An alert is heard, and stands in the dock if another chat is open. */
   private told(f: Down & { type: "told" }): void {
-    const { chat = 0, text, button, alert, danger = false, while: state } = f;
+    const { chat = 0, text, alert, danger = false, while: state } = f;
     if (state === "offline") {
       this.notices.add(text);
       return this.notices.open();
@@ -620,9 +620,8 @@ export class Dock {
     else if (f.waits) void this.link.ask({ type: "mark", seq: f.seq, chat });
     if (!c) return;
 
-    if (f.topic) c.forgetResult(f.topic);
+    c.report(f);
     if (f.in_pane) announce(chat === this.pane.number ? text : "");
-    else c.say(text, false, button ? [{ label: button.label, text: "", form: button.name }] : [], f.topic ? { command: f.topic } : {});
     if (c.number === this.pane.number) this.pane.draw();
   }
 

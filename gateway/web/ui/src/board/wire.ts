@@ -217,6 +217,7 @@ export interface Answer {
   failed?: string; // why a form has to stay open
   field?: string; // the field of it that has to change
   confirm?: Form; // the form that completes the command
+  withheld?: boolean; // the text says that a message was not emailed, because the patron may be in danger
 }
 
 export type Values = Record<string, string[]>;
@@ -265,7 +266,7 @@ export type Down =
   | { type: "ring"; seq: number; chat: number; text: string; urgent?: boolean }
   | { type: "answered"; seq: number; chat: number; by?: string }
   | { type: "message"; seq: number; at?: number; waits?: boolean; unread?: boolean; bell_only?: boolean; by?: string; from?: string; text?: string; chat?: number; link?: string; label?: string } // chat: what a colleague's question is about
-  | { type: "told"; seq: number; at?: number; waits?: boolean; unread?: boolean; bell_only?: boolean; in_pane?: boolean; routine?: boolean; topic?: string; chat?: number; text: string; link?: string; label?: string; button?: Command; alert?: boolean; danger?: boolean; while?: string } // alert: has to be noticed at once; while: see Notice
+  | { type: "told"; seq: number; at?: number; waits?: boolean; unread?: boolean; bell_only?: boolean; in_pane?: boolean; routine?: boolean; withheld?: boolean; topic?: string; chat?: number; text: string; link?: string; label?: string; button?: Command; alert?: boolean; danger?: boolean; while?: string } // alert: has to be noticed at once; while: see Notice
   | { type: "typing"; chat: number; on?: boolean }
   | { type: "bell"; notices?: NoticeFrame[]; older?: boolean }
   | { type: "team"; count?: number }
