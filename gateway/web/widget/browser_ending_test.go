@@ -93,6 +93,17 @@ func TestBrowserChatThatIsNotKeptPromisesNoEmail(t *testing.T) {
 	c.until(`!$("#keep-not").checked && ` + corrected)
 }
 
+func TestBrowserLeavingChatThatIsNotKeptPromisesNoEmail(t *testing.T) {
+	t.Parallel()
+	c := newPublicComputer(t)
+	c.fillIn("/chat/reference")
+	c.run(`$("#keep-not").click(), $("#start").requestSubmit()`)
+	c.until(`$('[data-tick="sent"]')`)
+
+	c.run(endChat)
+	c.until(`$("#after-text").textContent.includes("nothing is emailed automatically") && $("#after-address").textContent`)
+}
+
 func TestBrowserEveryUnusableFileIsNamed(t *testing.T) {
 	t.Parallel()
 	c := newPublicComputer(t)

@@ -228,7 +228,7 @@ func (v visit) goBackBeforeRetry() {
 	n := v.start()
 	v.loseDesk()
 	v.chat.run(endChat + `, $("#back").click()`)
-	v.chat.until(`$("#banner").textContent.includes("Trying again") && $("#back")`)
+	v.chat.until(`$("#banner").textContent === "That didn’t work. Please try again." && $("#back")`)
 
 	v.outage.end()
 	v.chat.until(`$("#back")?.click(), $("#app").dataset.phase === "talking"`)

@@ -15,6 +15,7 @@ export interface Course {
   keepsWaiting: boolean; // the patron chose to wait on although it takes long
   lost: boolean; // no node knows the chat
   given: string; // the address for an answer by mail, "" if there is none
+  notKept: boolean; // the chat is not kept, so it gets a ticket only on request
 }
 
 export function newCourse(): Course {
@@ -27,6 +28,7 @@ export function newCourse(): Course {
     keepsWaiting: false,
     lost: false,
     given: "",
+    notKept: false,
   };
 }
 
@@ -98,10 +100,12 @@ export function nextStep(m: ChatModel, c: Course, writable: boolean): Key | "" {
   if (m.stillThereUntil && phase === "talking") return "still";
   if (m.contactWanted && !given && !c.left) return "contact.wanted";
   if (m.ticket && !m.noEmail) return "ticket";
-  if (c.left) return given ? "mailed" : c.leftUnanswered ? "left.mail" : "";
-  if (timedOut(m)) return given ? "contact.at" : writable ? "closed.continue" : "left.mail";
+
+  const promise: Key = c.notKept ? "contact.not.kept" : c.left ? "mailed" : "contact.at";
+  if (c.left) return given ? promise : c.leftUnanswered ? "left.mail" : "";
+  if (timedOut(m)) return given ? promise : writable ? "closed.continue" : "left.mail";
   if (phase === "closed" && writable) return "closed.writable";
-  if (given) return "contact.at";
+  if (given) return promise;
   if (phase === "missed") return "missed.do";
   if (unattended(m)) return "unattended";
   return phase === "waiting" && m.late && !c.keepsWaiting ? "late" : "";
@@ -109,7 +113,7 @@ export function nextStep(m: ChatModel, c: Course, writable: boolean): Key | "" {
 
 /** Reports whether a step asks nothing of the patron, so that unread answers come first. */
 export function canWait(step: string): boolean {
-  return step === "" || step === "ticket" || step === "closed.writable" || step === "contact.at";
+  return step === "" || step === "ticket" || step === "closed.writable" || step === "contact.at" || step === "contact.not.kept";
 }
 
 /**

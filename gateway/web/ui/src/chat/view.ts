@@ -464,7 +464,7 @@ export class ChatView {
     if (this.abort.signal.aborted) return;
 
     const offline = this.connected ? "" : t("offline") + " " + t("offline.back");
-    const departing = this.departure?.retrying ? t("availability.unreachable") : this.returnFailed ? t("contact.failed") : "";
+    const departing = this.returnFailed ? t("contact.failed") : this.departure?.retrying ? t("availability.unreachable") : "";
     const trouble = this.held ? t("held") : this.course.left ? departing : offline;
     setText($("banner"), `${this.loss} ${trouble}`.trim());
   }
@@ -666,6 +666,7 @@ export class ChatView {
   private update(): void {
     const { model: m, course: c } = this;
     c.given = m.noEmail ? "" : this.contactForm.given;
+    c.notKept = !setup.kept || this.saved.opening.keep_transcript === false;
     const phase = phaseOf(m, c);
     const over = phase !== "waiting" && phase !== "talking" && phase !== "reconnecting";
     if (over) {
@@ -702,8 +703,8 @@ export class ChatView {
     }
     const step = nextStep(m, said, until > 0);
     const wanted = (this.correcting && step === "ticket") || wantsAddress(m, said, this.contactForm.checking);
-    const promisesEmail = step === "ticket" || step === "contact.at" || step === "mailed";
-    const pending = promisesEmail && !wanted ? m.pendingEmail : "";
+    const showsAddress = step === "ticket" || step === "contact.at" || step === "mailed" || step === "contact.not.kept";
+    const pending = showsAddress && !wanted ? m.pendingEmail : "";
     const inVain: boolean = waitedInVain(m, c);
     const hint: boolean = step === "closed.writable"; // it stands beside the field that it means
     const lateHeading = document.getElementById("late"); // above the library's own text, which says what to do
@@ -715,7 +716,7 @@ export class ChatView {
     setText($("after-text"), sentence && !saidElsewhere ? t(sentence, { number: m.ticket, until: m.stillThereUntil && clockInSentence(m.stillThereUntil) }) : "");
     setText($("contact-check-text"), t(m.pendingEmail ? "contact.pending" : "contact.check"));
     const ticketEmail = step === "ticket" && !wanted ? m.ticketEmail : "";
-    showAddress($("after-address"), pending || ticketEmail || (promisesEmail && said.given ? this.address.current : ""));
+    showAddress($("after-address"), pending || ticketEmail || (showsAddress && said.given ? this.address.current : ""));
     $("after-change").hidden = !ticketEmail || !m.checkEmail;
     this.contactForm.show(wanted);
     if (!over || c.lost || wanted) this.transcriptForm.clear(); // one field for an address at a time
