@@ -378,6 +378,7 @@ func (c *erasureCounter) addMentions() {
 	c.addFAQs()
 	c.addFAQHistory()
 	c.addSharedEntries(level)
+	c.reviewJoinedTags()
 
 	countMentions(c, func(faq *FAQ) (uint64, record) { return 0, &FAQ{Also: faq.Also} })
 	countMentions(c, func(x *Stanza) (uint64, record) { return 0, x })
