@@ -180,9 +180,7 @@ func (x *UndoTicketChange) apply(s *state) (Result, error) {
 		s.restoreStatus(t, p, patronWrote)
 	}
 
-	if s.handedOverSince(t, p.From) {
-		s.addMoveEntry(t, AssignmentUndone, t.Assignee)
-	}
+	s.addUndoEntries(t, p.From)
 	if wasDue := p.Before.needsStaff() || t.AsksIfAnswered(); wasDue && p.AssigneeAway {
 		s.skipCover(t) // they had it in spite of their absence
 	} else {
@@ -315,11 +313,21 @@ func (s *state) restoreNoAnswer(t *Ticket, number uint64) {
 	}
 }
 
-// handedOverSince reports whether the thread shows a hand-over after the event with a sequence number.
-func (s *state) handedOverSince(t *Ticket, seq uint64) bool {
-	return slices.ContainsFunc(newestEntries(s.tx, t), func(e *TicketEntry) bool {
-		return e.Seq > seq && (e.What == AssignedToStaff || e.What == MovedToDepartment)
-	})
+// addUndoEntries says in the thread where a ticket is again, if the thread shows a move or an assignment
+// after the event with a sequence number.
+func (s *state) addUndoEntries(t *Ticket, seq uint64) {
+	entries := newestEntries(s.tx, t)
+	shows := func(what string) bool {
+		return slices.ContainsFunc(entries, func(e *TicketEntry) bool { return e.Seq > seq && e.What == what })
+	}
+
+	moved := shows(MovedToDepartment)
+	if moved {
+		s.addMoveEntry(t, MovedToDepartment, t.Queue())
+	}
+	if shows(AssignedToStaff) || (moved && t.Assignee != "") {
+		s.addMoveEntry(t, AssignmentUndone, t.Assignee)
+	}
 }
 
 // tagChecksum returns the value of Ticket.Untagged for a tag.

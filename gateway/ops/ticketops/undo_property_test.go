@@ -286,8 +286,10 @@ func TestUndoLeavesTicketsAsTheyWere(t *testing.T) {
 			if after.ClosedAt != before[n].ClosedAt && c.Action != Merged && changed[n].Entries == before[n].Entries {
 				fail("ClosedAt", "ticket %d: the retention period starts at %v, want %v", n, after.ClosedAt, before[n].ClosedAt)
 			}
-			if e := w.lastAssignment(n); e.N > before[n].Entries && e.What != desk.AssignmentUndone {
-				fail("thread", "ticket %d: the last assignment in the thread is %q, want its undo", n, e.What)
+			last := w.lastAssignment(n)
+			movedBack := last.What == desk.MovedToDepartment && last.Target == after.Queue() && after.Assignee == ""
+			if last.N > before[n].Entries && last.What != desk.AssignmentUndone && !movedBack {
+				fail("thread", "ticket %d: the last assignment in the thread is %q, want its undo", n, last.What)
 			}
 
 			entries := w.entries(n)

@@ -71,6 +71,24 @@ func TestUndoneAssignmentIsInTheThread(t *testing.T) {
 		"Assigned to Ben Okoro.", "The assignment was undone. Back with Ana Lima.", "Snoozed again until Friday, 18 September.")
 }
 
+func TestUndoneMoveNamesTheDepartmentInTheThread(t *testing.T) {
+	l := stafftest.NewLibrary(t)
+	rosa := l.As("rosa")
+	moveAndUndo := func(n uint64) stafftest.Page {
+		page := rosa.PostAndFollow(stafftest.TicketURL(n)+"/assign", "department", "digital")
+		submitForm(rosa, page, "/tickets/restore")
+		return rosa.Get(stafftest.TicketURL(n))
+	}
+
+	page := moveAndUndo(l.IngestPatronMail("1", "Where are the maps?"))
+	page.InOrder(t, "Moved to Digital Learning.", "Moved to Reference.")
+	if strings.Contains(page.Body, "The assignment was undone.") {
+		t.Error("the thread has an undone assignment, but the ticket was never assigned")
+	}
+
+	moveAndUndo(snoozedTicket(l, "2")).InOrder(t, "Moved to Digital Learning.", "Moved to Reference.", "Back with Ana Lima.")
+}
+
 func TestSplitTicketReturnsToTheAbsentOwner(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	n := l.IngestPatronMail("1", "Can you order it?")
