@@ -126,7 +126,9 @@ func TestLostMailIsReportedHourly(t *testing.T) {
 
 		signIns := h.site.SignIns()
 		h.site.Renumber(hostedAddress, donePath)
-		testenv.Eventually(t, "the reader reconnects", func() bool { return h.site.SignIns() > signIns && m.Health().Reading })
+		testenv.Eventually(t, "the reader reconnects", func() bool { // the sweep signs in too
+			return h.site.SignIns() > signIns && m.withConn(t.Context(), "wait", func(*imapConn) error { return nil }) == nil
+		})
 		assertLost(t, h.passAfter(m, time.Hour), 2)
 
 		h.decide(desk.DismissSkipped)
