@@ -111,8 +111,10 @@ type Erase struct {
 	Person Person
 
 	// Kept has the chats and tickets to review afterwards, and perhaps keptAuditLog; see
-	// Reader.ErasureKeptNumbers. It is a string of words, so that Erase is comparable.
+	// Reader.ListKept. It is a string of words, so that Erase is comparable.
 	Kept string `since:"9"`
+
+	KeptTexts string `since:"18"` // the words for ErasureKept.Texts
 }
 
 // kind checks that exactly one thing is to be erased and returns its kind.

@@ -57,6 +57,9 @@ func (*ContinueErasure) apply(s *state) (Result, error) {
 		more = r.next()
 	}
 	s.markRedactedImports()
+	if s.has(featureEraseAllOldFAQText) {
+		s.removeOrphanedPictures(r.answers)
+	}
 
 	if more {
 		put(s, r.work)
@@ -75,6 +78,16 @@ func (*ContinueErasure) apply(s *state) (Result, error) {
 
 // IsErasing reports whether an erasure is in progress.
 func IsErasing(src ReadTx) bool { return scanFirst[erasing](src, Range{}) != nil }
+
+// personErasedSince reports whether the erasure of a person has begun at or after a time.
+func personErasedSince(src ReadTx, at Time) bool {
+	for e := range each[Erasure](src, Range{Desc: true}) {
+		if e.At < at || e.Kind == ErasePerson {
+			return e.At >= at
+		}
+	}
+	return false
+}
 
 // finishErasure marks an erasure as done in the records. The nodes still have to clear their disks.
 func (s *state) finishErasure(e *Erasure) {
@@ -96,6 +109,8 @@ type eraser struct {
 	erasure *Erasure
 	person  Person // what is being searched for, escaped as in the table
 	budget  int    // remaining budget of this batch, in records
+
+	answers []string // of the old FAQ text and the proposals that this batch has removed
 }
 
 // next takes the next step and reports whether there may be more. It erases the queue first and

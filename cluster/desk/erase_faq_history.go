@@ -16,19 +16,22 @@ import (
 func faqHistorySearches() []tableSearch {
 	return []tableSearch{
 		searchEach(100, true, func(r *eraser, d *DeletedFAQ) {
-			if r.person.inOldFAQ(d.FAQ) {
+			if r.person.inDeletedFAQ(d, r.meta.Level) {
 				r.erasure.Tally.Mentions += d.countRecords(r.tx)
+				r.answers = append(append(r.answers, d.FAQ.Answer), r.oldAnswers(d.history())...)
 				r.removeDeletedFAQ(d)
 			}
 		}),
 		searchEach(100, true, func(r *eraser, v *FAQVersion) {
 			if r.person.inFAQVersion(r.tx, v) {
 				r.erasure.Tally.Mentions++
+				r.answers = append(r.answers, v.Answer)
 				remove(r.state, v)
 			}
 		}),
 		searchEach(100, true, func(r *eraser, b *faqBefore) { // not counted, because it duplicates a version
 			if r.person.inOldFAQ(FAQ{Question: b.Was.Question, Answer: b.Was.Answer}) {
+				r.answers = append(r.answers, b.Was.Answer)
 				b.forgetText(r.state)
 			}
 		}),
@@ -39,7 +42,7 @@ func faqHistorySearches() []tableSearch {
 func (c *erasureCounter) addFAQHistory() {
 	erased := map[uint64]bool{}
 	for d := range each[DeletedFAQ](c.src, Range{}) {
-		if c.person.inOldFAQ(d.FAQ) {
+		if c.person.inDeletedFAQ(d, FeatureLevel(c.src)) {
 			erased[d.ID] = true
 			c.tally.Mentions += d.countRecords(c.src)
 		}
@@ -55,6 +58,17 @@ func (c *erasureCounter) addFAQHistory() {
 // countRecords counts a deleted FAQ and its versions.
 func (d *DeletedFAQ) countRecords(src ReadTx) uint64 {
 	return 1 + uint64(len(scan[FAQVersion](src, d.history().versions())))
+}
+
+func (p Person) inDeletedFAQ(d *DeletedFAQ, level uint64) bool {
+	faq := d.FAQ
+	if featureEraseAllOldFAQText.enabledAt(level) {
+		faq.Topics = slices.Clone(faq.Topics)
+		for _, rename := range faq.Renames {
+			faq.Topics = append(faq.Topics, rename.Was, rename.Now)
+		}
+	}
+	return p.inOldFAQ(faq)
 }
 
 // inFAQVersion reports whether a version mentions the person. A draft's slug does not count, because

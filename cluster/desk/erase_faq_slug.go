@@ -39,27 +39,11 @@ func (p Person) inFAQSlug(faq *FAQ) bool {
 
 // renameDraft gives a draft a neutral slug. The caller stores it.
 func (r *eraser) renameDraft(faq *FAQ) {
-	old := faq.Slug
-	for n := 1; get[FAQ](r.state, faq.key()) != nil; n++ {
-		faq.Slug = "draft-" + strconv.Itoa(n)
+	free := FAQ{Slug: faq.Slug}
+	for n := 1; get[FAQ](r.state, free.key()) != nil; n++ {
+		free.Slug = "draft-" + strconv.Itoa(n)
 	}
-	remove(r.state, &FAQ{Slug: old})
-	r.moveFAQVersions(faqHistory{slug: old}, faqHistory{slug: faq.Slug})
-
-	for _, w := range find[Phrasing](r.state, Range{}) {
-		if w.Slug != old && w.To != old {
-			continue
-		}
-
-		remove(r.state, w)
-		if w.Slug == old {
-			w.Slug = faq.Slug
-		}
-		if w.To == old {
-			w.To = faq.Slug
-		}
-		put(r.state, w)
-	}
+	r.moveFAQ(faq, free.Slug)
 }
 
 // slugSearches returns the searches that remove the person from the short-lived records of FAQ changes.

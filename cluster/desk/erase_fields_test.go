@@ -3,8 +3,9 @@
 package desk_test
 
 import (
+	"cmp"
+	"path"
 	"slices"
-	"strings"
 	"testing"
 
 	"pgregory.net/rapid"
@@ -13,20 +14,42 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
+// mention adds xyzzy to the text of a field.
+func mention(field string, text *string) {
+	isAddress := slices.Contains([]string{".Email", ".Cc", ".Listed", ".Failed", ".Recipients"}, path.Ext(field))
+	if isAddress || field == "mail-out.To" {
+		*text = xyzzy.Email
+	} else {
+		add(text, " of "+xyzzy.Name)
+	}
+}
+
+// completeRecord gives a record that desk.Texts has made up what any real one has.
+func completeRecord(r any) {
+	switch x := r.(type) {
+	case *desk.FAQBefore:
+		x.Slug = cmp.Or(x.Slug, "imported")
+		x.Was.Slug = x.Slug
+	case *desk.FAQVersion:
+		if x.Slug == "" && x.Question == "" {
+			x.Deleted = 0
+		}
+	}
+}
+
 // fillWithMentions adds a mention of xyzzy to every text field. Either all chats and tickets become that
 // person's, or only those that already were.
-func fillWithMentions(t *rapid.T, m *desktest.Memory, now desk.Time) {
+func fillWithMentions(t *rapid.T, m *desktest.Memory, now desk.Time, decisions map[string]string) {
 	own := rapid.Bool().Draw(t, "own")
 	err := desk.Texts(m, 2, 3, now, func(r any, field string, text *string) {
-		table, _, _ := strings.Cut(field, ".")
-		name := field[strings.LastIndex(field, "."):]
-		if slices.Contains(notTexts, table) || slices.Contains(notTexts, name) || slices.Contains(notTexts, field) {
+		if _, running := r.(*desk.Erasing); running || decisions[field] != "removed" {
 			return
 		}
 		if !own && slices.Contains([]string{"chat.Name", "chat.Email", "ticket.Name", "ticket.Email", "entry.Email"}, field) {
 			return
 		}
 
+		completeRecord(r)
 		switch x := r.(type) {
 		case *desk.Ticket:
 			x.Erasure = "" // it gets a requester again, which no command allows
@@ -43,12 +66,7 @@ func fillWithMentions(t *rapid.T, m *desktest.Memory, now desk.Time) {
 			}
 		}
 
-		switch name {
-		case ".Email", ".Cc", ".Listed", ".Failed", ".Recipients":
-			*text = xyzzy.Email
-		default:
-			add(text, " of "+xyzzy.Name)
-		}
+		mention(field, text)
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -58,6 +76,7 @@ func fillWithMentions(t *rapid.T, m *desktest.Memory, now desk.Time) {
 // After any history, and any commands during the erasure, no record mentions the person, the records
 // pass verification, and the counts for statistics remain.
 func TestErasureLeavesNoMentions(t *testing.T) {
+	decisions := erasureDecisions(t)
 	rapid.Check(t, func(t *rapid.T) {
 		m := library(t)
 		var log []desk.Envelope
@@ -68,7 +87,7 @@ func TestErasureLeavesNoMentions(t *testing.T) {
 
 		apply(t, m, log)
 		now := log[len(log)-1].Stamp
-		fillWithMentions(t, m, now)
+		fillWithMentions(t, m, now, decisions)
 		do := func(who desk.Actor, c desk.Command) desk.Result {
 			result, err := step(t, m, desk.Envelope{Request: desk.Request{Actor: who, Command: c}, Stamp: now})
 			if err != nil {

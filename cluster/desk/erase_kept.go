@@ -17,22 +17,24 @@ type ErasureKept struct {
 	Chats, Tickets []uint64
 	More           bool // the lists are incomplete
 	AuditLog       bool `since:"17"` // an entry there may name the person
+
+	Texts []KeptKind `since:"18"` // of the library's own records that mention the person
 }
 
 // keptAuditLog, at the start of Erase.Kept, sets ErasureKept.AuditLog.
 const keptAuditLog = "audit"
 
-// ErasureKeptNumbers returns the value for Erase.Kept. It plans the erasure, which is too slow for Apply.
-func (r Reader) ErasureKeptNumbers(x *Erase) (string, error) {
+// ListKept returns a copy of x with Kept and KeptTexts. It plans the erasure, which is too slow for Apply.
+func (r Reader) ListKept(x *Erase) (*Erase, error) {
 	if err := r.authorize(EraseRecords, AccessObject{}); err != nil {
-		return "", err
+		return nil, err
 	}
 	plan, err := r.PlanErasure(x)
 	if err != nil {
-		return "", err
+		return nil, err
 	}
 
-	numbers := slices.Concat(plan.Review.Chats, plan.Review.Tickets, plan.Review.Derived)
+	numbers := slices.Concat(plan.Review.Chats, plan.Review.Tickets, plan.Review.Derived, plan.Review.Relayed)
 	for _, m := range plan.Review.NearMatches {
 		numbers = append(numbers, m.Number)
 	}
@@ -52,11 +54,24 @@ func (r Reader) ErasureKeptNumbers(x *Erase) (string, error) {
 	for _, n := range numbers[:min(len(numbers), maxErasureKept+1)] {
 		words = append(words, strconv.FormatUint(n, 10))
 	}
-	return strings.Join(words, " "), nil
+
+	var kinds []string
+	for _, text := range plan.Review.Texts {
+		kinds = append(kinds, string(text.Kind))
+	}
+
+	listed := *x
+	listed.Kept = strings.Join(words, " ")
+	listed.KeptTexts = strings.Join(unique(kinds), " ")
+	return &listed, nil
 }
 
-// kept parses x.Kept. It skips any other word that is not the number of a stored chat or ticket.
+// kept parses x.Kept and x.KeptTexts. It skips any other word that is not the number of a stored chat or ticket.
 func (x *Erase) kept(src ReadTx) (kept ErasureKept) {
+	for _, kind := range firstN(strings.Fields(x.KeptTexts), maxErasureKept) {
+		kept.Texts = append(kept.Texts, KeptKind(kind))
+	}
+
 	words := strings.Fields(x.Kept)
 	if len(words) > 0 && words[0] == keptAuditLog {
 		kept.AuditLog = true

@@ -24,7 +24,7 @@ func (s *testStore) setStaffNotice(text string) {
 }
 
 func TestErasureReachesNoticesDraftsAndLinks(t *testing.T) {
-	const listed = "[published] [] [fines]"
+	const listed = "[{faq published} {saved-reply fines}]"
 	s := newStoreAtLevel(t, desk.Level)
 	s.setStaffNotice("Call Ada Byron back")
 	s.do(byAdmin, &desk.SetFAQ{FAQ: desk.FAQ{Slug: "draft", Question: "Who?", Answer: "Ask Ada ~~Byron~~.", State: desk.FAQDraft}})
@@ -33,7 +33,7 @@ func TestErasureReachesNoticesDraftsAndLinks(t *testing.T) {
 	s.do(ana, &desk.AddNote{Ticket: s.ingest(tutorAddress, "reference"), Text: "https://x.test/?a=ADA%40x.test&b=nada%40x.test"})
 
 	review := s.erasePersonFully(adaByron).Review
-	if got := fmt.Sprint(review.FAQs, review.Departments, review.SharedReplies); got != listed {
+	if got := fmt.Sprint(review.Texts); got != listed {
 		t.Errorf("got %s listed, want %s", got, listed)
 	}
 	s.assertKept(true, "Ada **Byron**", "&b=nada%40x.test", "Dear Ada Byron")
@@ -70,7 +70,7 @@ func TestErasureRecordsThatAuditLogNamesPerson(t *testing.T) {
 				if got := must1(r.PlanErasure(&x)).Review.Audit; (len(got) == 1) != tc.found {
 					t.Errorf("got %d entries in the preview, want one: %t", len(got), tc.found)
 				}
-				x.Kept = must1(r.ErasureKeptNumbers(&x))
+				x = *must1(r.ListKept(&x))
 			})
 			s.do(byAdmin, &x)
 			s.do(node, &desk.ContinueErasure{})

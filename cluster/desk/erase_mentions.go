@@ -319,9 +319,15 @@ func (r *eraser) scrubStaffNotice(d *Department) {
 	}
 }
 
-// scrubImport redacts an import's file name, column headings, department names and error message.
 func (r *eraser) scrubImport(i *Import) {
-	p := r.work.Person
+	if r.work.Person.redactImport(i) {
+		putRedacted(r, i)
+	}
+}
+
+// redactImport redacts an import's file name, column headings, department names and error message, and
+// reports whether any mentioned the person.
+func (p Person) redactImport(i *Import) bool {
 	found := p.redactFrom(&i.Name)
 	found = p.redactFrom(&i.Failed) || found
 	for _, fields := range [][]FieldValue{i.Columns, i.Departments} {
@@ -329,10 +335,7 @@ func (r *eraser) scrubImport(i *Import) {
 			found = p.redactFrom(&fields[n].Name) || found
 		}
 	}
-
-	if found {
-		putRedacted(r, i)
-	}
+	return found
 }
 
 // tagSearch returns a search that removes tags that mention the person from erased chats or tickets.

@@ -83,6 +83,12 @@ func (p Person) ownsEntry(e *TicketEntry) bool {
 	return len(to) == 1 && p.hasAddress(to[0]) && !neverArrived
 }
 
+// relayedBy reports whether another sender's email passes on the person's words, as a colleague's
+// forward or a web form's message does. The desk cannot tell which of its text is theirs.
+func (p Person) relayedBy(e *TicketEntry) bool {
+	return !p.ownsEntry(e) && slices.ContainsFunc(suggestedAddresses(e.Others), p.hasAddress)
+}
+
 // patron tells one patron's side of a merge from the others'. A Person has one, and so has a chat or
 // ticket that is erased by number.
 type patron struct {

@@ -15,7 +15,7 @@ func (r Reader) NumbersByEmail(email string) (chats, tickets []uint64, err error
 	if err := r.authorize(EraseRecords, AccessObject{}); err != nil {
 		return nil, nil, err
 	}
-	if !ValidEmail(email) && !isPersonalPhone(PersonByContact(email).Phone) {
+	if !IdentifiesPerson(email) {
 		return nil, nil, refuseField(Invalid, FieldEmail)
 	}
 
@@ -48,6 +48,11 @@ func (r Reader) NumbersByEmail(email string) (chats, tickets []uint64, err error
 	slices.Sort(chats)
 	slices.Sort(tickets)
 	return slices.Compact(chats), slices.Compact(tickets), nil
+}
+
+// IdentifiesPerson reports whether a text is an email address or a whole phone number.
+func IdentifiesPerson(address string) bool {
+	return ValidEmail(address) || isPersonalPhone(PersonByContact(address).Phone)
 }
 
 // PersonTicket returns the part of a ticket that belongs to the person with an email address. It does
@@ -133,6 +138,22 @@ func (r Reader) InheritedTickets(email string, tickets []uint64) (out []Inherite
 		}
 	}
 	return out, nil
+}
+
+// RelayedTickets lists other people's tickets with an email that passes on the words of the person with
+// an email address. It scans all ticket entries and requires EraseRecords.
+func (r Reader) RelayedTickets(email string) (tickets []uint64, err error) {
+	if err := r.authorize(EraseRecords, AccessObject{}); err != nil {
+		return nil, err
+	}
+
+	person := PersonByContact(email)
+	for e := range each[TicketEntry](r.src, Range{}) {
+		if person.relayedBy(e) && !person.ownsTicket(r.src, loadOr(r.src, &Ticket{Number: e.Ticket})) {
+			tickets = append(tickets, e.Ticket)
+		}
+	}
+	return slices.Compact(tickets), nil
 }
 
 // JointEntries lists the notes and forwards that may be about either the person with an email address

@@ -45,13 +45,11 @@ type ErasureReview struct {
 	NearMatches []ErasureNearMatch
 	Tickets     []uint64             // created from the person's chats, but with another email address
 	Chats       []uint64             // the origins of the person's tickets, from before a change of requester
-	FAQs        []string             // slugs of the FAQs whose question or answer mentions them
 	Joint       []MergedPatronsEntry // also set for an erasure by number
 	Derived     []uint64             // for an erasure by number, tickets that began as a split or a late reply
 
-	SharedReplies []string // names of the shared saved replies that mention them
-	ReplyOwners   []string // accounts with a personal saved reply that does
-	Departments   []string // with a text that does
+	Relayed []uint64   // other people's tickets with an email that passes on theirs
+	Texts   []KeptText // the library's own records that mention them
 
 	Audit []*AuditEntry // may name them; also set for an erasure by number
 }
@@ -320,6 +318,9 @@ func (c *erasureCounter) addSharedEntries(level uint64) {
 			quotedIn = e.Ticket
 			continue
 		}
+		if c.person.relayedBy(e) && !slices.Contains(c.review.Relayed, e.Ticket) {
+			c.review.Relayed = append(c.review.Relayed, e.Ticket)
+		}
 
 		text := e.Text
 		mentioned := false
@@ -352,12 +353,11 @@ func (c *erasureCounter) addSharedEntries(level uint64) {
 func (c *erasureCounter) addFAQs() {
 	for faq := range each[FAQ](c.src, Range{}) {
 		inSlug := c.person.inFAQSlug(faq)
-		found := c.person.redactFAQ(faq) || inSlug
-		switch {
+		switch found := c.person.redactFAQ(faq) || inSlug; {
 		case found && faq.State == FAQDraft:
 			c.tally.Mentions++
 		case found:
-			c.review.FAQs = append(c.review.FAQs, faq.Slug)
+			c.keepText(KeptText{KeptFAQ, faq.Slug})
 		}
 	}
 }
@@ -394,6 +394,18 @@ func (c *erasureCounter) addMentions() {
 	c.reviewLibraryTexts()
 }
 
+// leaveRecord removes the person from another's record as the eraser would, and reports whether it
+// mentioned them.
+func (p Person) leaveRecord(src ReadTx, x record, level uint64) (found bool) {
+	switch x := x.(type) {
+	case *Ticket:
+		found = p.leaveTicket(x)
+	case *Import:
+		return p.redactImport(x)
+	}
+	return p.redactMentions(src, x, level) || found
+}
+
 // countMentions counts the records of a table that mention the person. part returns the number of a
 // record's chat or ticket, and the data to search. Records of chats and tickets that were already
 // counted are skipped.
@@ -413,9 +425,8 @@ func countMentions[T any, P recordPointer[T]](c *erasureCounter, part func(P) (o
 			continue
 		}
 
-		nearMatch := slices.ContainsFunc(namesOn(c.src, x), c.person.matcher().NearlyNamed)
-		nearMatch = c.reviewRecord(of, x) || nearMatch
-		if !nearMatch || c.person.redactMentions(c.src, x, level) {
+		c.reviewRecord(of, x)
+		if c.person.leaveRecord(c.src, x, level) {
 			c.tally.Mentions++
 		}
 	}

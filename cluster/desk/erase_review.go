@@ -25,9 +25,9 @@ type ErasureMention struct {
 	RedactionMatch
 }
 
-// reviewRecord notes what a record would lose, and the similar names and numbers that it would keep. It
-// reports whether there are any of the latter. number is the record's chat or ticket, or 0.
-func (c *erasureCounter) reviewRecord(number uint64, x record) (similar bool) {
+// reviewRecord notes what a record would lose, and the similar names and numbers that it would keep.
+// number is the record's chat or ticket, or 0.
+func (c *erasureCounter) reviewRecord(number uint64, x record) {
 	level := FeatureLevel(c.src)
 	matcher := c.person.matcherFor(c.src, x)
 	kind := EraseTicket
@@ -48,17 +48,13 @@ func (c *erasureCounter) reviewRecord(number uint64, x record) (similar bool) {
 		}
 
 		for _, name := range matcher.Similar(*text) {
-			similar = true
 			if match := (ErasureNearMatch{kind, number, name}); number != 0 && !slices.Contains(c.review.NearMatches, match) {
 				c.review.NearMatches = append(c.review.NearMatches, match)
 			}
 		}
 		return false
 	})
-	return similar
 }
-
-// This file lists the library's own records that mention a person, and that an erasure leaves.
 
 // reviewAuditLog lists the audit entries that may name the person, or the patron of an erased chat or
 // ticket. Entries of earlier releases can have an FAQ's slug, and the hash chain forbids changing them.
@@ -89,31 +85,6 @@ func (c *erasureCounter) reviewAuditLog() {
 func (a *AuditEntry) mayName(p Person) bool {
 	inChange := func(c AuditChange) bool { return p.inSlug(c.From) || p.inSlug(c.To) }
 	return p.inSlug(a.Of) || slices.ContainsFunc(a.Changes, inChange)
-}
-
-// reviewLibraryTexts lists the saved replies and the departments whose texts mention the person.
-func (c *erasureCounter) reviewLibraryTexts() {
-	mayMention := c.person.recordFilter()
-	mentions := func(text string) bool { return mayMention([]byte(text)) && c.person.redactFrom(&text) }
-
-	for reply := range each[SavedReply](c.src, Range{}) {
-		if !mentions(reply.Text) {
-			continue
-		}
-
-		if reply.Owner == "" || strings.HasPrefix(reply.Owner, "#") {
-			c.review.SharedReplies = append(c.review.SharedReplies, reply.Name)
-		} else if !slices.Contains(c.review.ReplyOwners, reply.Owner) {
-			c.review.ReplyOwners = append(c.review.ReplyOwners, reply.Owner)
-		}
-	}
-
-	for d := range each[Department](c.src, Range{}) {
-		texts := []string{d.Greeting, d.OfflineMessage, d.OutageNotice, d.UnansweredText, d.AfterChatText, d.FormIntro, d.ReceiptText, d.EmailFooter}
-		if slices.ContainsFunc(texts, mentions) {
-			c.review.Departments = append(c.review.Departments, d.ID)
-		}
-	}
 }
 
 // NamesContaining returns the value for Person.Except: the names of staff, other patrons and other senders

@@ -200,7 +200,7 @@ func TestErasureCoversPhrasingsAndDrafts(t *testing.T) {
 	plan := s.erasePersonFully(desk.Person{Email: miaAddress, Name: "José Núñez"})
 
 	s.assertKept(false, "chemotherapy", "in prison", "Nunez")
-	if got := plan.Review.FAQs; !slices.Equal(got, []string{"loans"}) {
+	if got := plan.Review.Texts; !slices.Equal(got, []desk.KeptText{{Kind: desk.KeptFAQ, ID: "loans"}}) {
 		t.Errorf("FAQs to review = %v, want the published one", got)
 	}
 }

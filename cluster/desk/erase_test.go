@@ -123,33 +123,6 @@ func twoChatLog() (log []desk.Envelope) {
 	return log
 }
 
-// notTexts are the fields that hold no words about patrons, by the names of the table and the
-// field; without a field it is the whole table, without a table every field of that name.
-var notTexts = strings.Fields(`
-	.ID .IDs .Account .Staff .By .Owner .Joined .Watching .Answered .Involved .KeptFor .Rung .RingAcked .Declined .ClosedBy .Assignee .Department
-	.Departments .Library .Partner .With
-	.ReleasedBy .HandedOverBy .HandedOverFrom .FormerDepartments entry.Target chat.TranscriptLink chat.RetiredEmails
-	.SnoozedBy .Node .MadeBy .Attached .Session .Token .Hash .File .Blob .Variants .Slug .Import .Locale .Language .Type
-
-	session due duty shiftoffer calendar rota rotastay node join authority deskkey certificate certificatelock identity staffaddress
-	sign-in-report change-notice namesake queue-digest.To.Team
-	device second-factor web-session web-password web-browser pushkey pushbrowser pushdevice push-refusal link ban resend key audit audit-count erasure erasing erased-mail sweep attachment occupant backup
-
-	recorded-question.Fields.Name ticket.Fields.Name ticket.CarriedFields ticket.Question
-	api-key webhook webhook-message webhook-status alert-targets widget widget_logo
-	sms-number sms-out sms-receipt sms-opt-out ticket.Via.Number ticket.Phone ticket.PhoneHash
-	department library staff signature setting canned import-item mailaccount mailsecret mailstanding mailfindings mail-learnt
-	faq.Question faq.Answer faq.Topics faq-before.Was.Question faq-before.Was.Answer faq-before.Was.Topics
-	faq.Renames.Was faq.Renames.Now faq-before.Was.Renames.Was faq-before.Was.Renames.Now
-	.OldID .OldURL faq.Copied.URL faq-before.Was.Copied.URL
-
-	draft.ShownIn draft.NoteFiles draft.Options.Files draft.Forward.Files draft.Forward.Include
-	new-ticket-draft.Fields.Name new-ticket-draft.Files send-undo.Form.Files send-undo.Form.Include
-	chat.Offer.To chat.Fields.Name chat.Undo.What message.From message.To room.Secret room-message.From read-marker
-	event.To event.Audience.Departments import.Columns.Value import.Departments.Value account-data.Namespace account-data.Item
-	entry.Problems entry.What entry.Recipients mail-in mail-out.From mail-out.To mail-out.QueueID mail-id.Group
-`)
-
 // A person with very many chats is erased in small batches, and the preview matches the result.
 func TestErasureRunsInBatches(t *testing.T) {
 	testenv.SkipIfShort(t)

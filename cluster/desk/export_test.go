@@ -4,6 +4,12 @@ package desk
 
 import "reflect"
 
+// Records that tests tell apart.
+type (
+	Erasing   = erasing
+	FAQBefore = faqBefore
+)
+
 // Texts calls f for every text field of every record, with its table and field name. f may modify
 // the text. An empty list first gets one element, and an empty table one record that refers to chat
 // and ticket.
@@ -62,6 +68,7 @@ func Texts(tx Tx, chat, ticket uint64, now Time, f func(r any, field string, tex
 func number(v reflect.Value, known map[string]uint64, now Time) {
 	for i := range v.NumField() {
 		switch f := v.Field(i); {
+		case !f.CanSet():
 		case f.Type() == reflect.TypeFor[Time]():
 			f.SetInt(int64(now))
 		case f.Kind() == reflect.Uint64:

@@ -57,6 +57,9 @@ type FAQ struct {
 	Featured bool `since:"16"` // it comes first on the help centre's home page; set only by FeatureFAQ
 
 	Renames []TopicRename `since:"17"` // the latest ones, oldest first; set only by RenameFAQTopic
+
+	// ProvisionalSlug is set on a new draft whose slug was derived from its question; see settleSlug.
+	ProvisionalSlug bool `since:"18"`
 }
 
 func faqKey(slug string) key { return key("").word(slug) }
@@ -72,6 +75,9 @@ type SetFAQ struct {
 	New bool
 
 	Proposal uint64 `since:"7"` // FAQProposal.Number of the proposal that the FAQ replaces
+
+	// FinalSlug replaces a provisional slug if the FAQ stops being a draft. If it is taken, it gets a number.
+	FinalSlug string `since:"18"`
 }
 
 func (x *SetFAQ) apply(s *state) (Result, error) { return x.save(s, draftWithdrawn) }
@@ -94,7 +100,7 @@ func (x *SetFAQ) save(s *state, reason DraftReason) (Result, error) {
 	}
 
 	switch {
-	case !validName(faq.Slug):
+	case !validName(faq.Slug), x.FinalSlug != "" && !validName(x.FinalSlug):
 		return Result{}, refuseField(Invalid, FieldSlug)
 	case !isPlainText(faq.Question, MaxFAQQuestion):
 		return Result{}, refuseField(Invalid, "question")
@@ -139,6 +145,7 @@ func (x *SetFAQ) save(s *state, reason DraftReason) (Result, error) {
 	}
 
 	s.keepFAQVersion(old, &faq)
+	s.settleSlug(old, &faq, x.FinalSlug)
 	s.scheduleFAQReview(old, &faq)
 	faq.keepOrigin(old)
 	faq.DraftReason = draftReason(old, faq.State, reason)
@@ -281,6 +288,8 @@ func (m *FAQMiss) entries() []IndexEntry {
 type CountFAQMiss struct {
 	Query   string
 	Library string `since:"4"` // the library whose pages were searched; "" = desk-wide
+
+	At Time `since:"18"` // when it was searched for; nodes report searches only once a minute
 }
 
 func (x *CountFAQMiss) apply(s *state) (Result, error) {
@@ -290,6 +299,9 @@ func (x *CountFAQMiss) apply(s *state) (Result, error) {
 	}
 	if x.Library != "" && !validName(x.Library) {
 		return Result{}, refuseField(Invalid, FieldLibrary)
+	}
+	if x.At != 0 && personErasedSince(s.tx, x.At) { // it may name them, and their name is no longer known
+		return Result{}, nil
 	}
 
 	m := get[FAQMiss](s, missKey(query))

@@ -59,6 +59,10 @@ func (x *ImportFAQ) apply(s *state) (Result, error) {
 	b := &faqBefore{Import: x.Import, Slug: x.FAQ.Slug, Left: s.now, By: s.staffActor(), Expires: s.now.Add(importUndo)}
 	if old := s.visibleFAQ(x.FAQ.Slug); old != nil {
 		b.Was = *old
+		if old.ProvisionalSlug { // the next import finds the FAQ by it
+			old.ProvisionalSlug = false
+			put(s, old)
+		}
 	}
 
 	result, err := (&SetFAQ{FAQ: x.FAQ}).save(s, draftUnpublished)

@@ -120,6 +120,7 @@ func (s *state) expireFAQProposals() int {
 
 func (r *eraser) scrubFAQProposal(p *FAQProposal) {
 	if _, ok := proposalLibrary(r.tx, p.Number); !ok {
+		r.answers = append(r.answers, p.Answer)
 		remove(r.state, p)
 	} else if r.redact(p) {
 		putRedacted(r, p)

@@ -2,10 +2,7 @@
 
 package desk
 
-import (
-	"slices"
-	"strconv"
-)
+import "slices"
 
 // entries indexes only staff-only FAQs, which every staff search reads.
 func (f *FAQ) entries() []IndexEntry {
@@ -49,7 +46,7 @@ func (s *state) vacateSlug(slug string) {
 
 	renamed := *faq
 	for n := 2; get[FAQ](s, renamed.key()) != nil; n++ {
-		renamed.Slug = CutBytes(slug, 56) + "-" + strconv.Itoa(n)
+		renamed.Slug = numberedSlug(slug, n)
 	}
 
 	remove(s, faq)

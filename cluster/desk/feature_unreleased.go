@@ -48,4 +48,14 @@ const (
 
 	// featureSplitKeepsCardMasked keeps TicketEntry.CardMasked in a message that is split off.
 	featureSplitKeepsCardMasked feature = level18
+
+	// featureEraseAllOldFAQText deletes the pictures of the old FAQ text and the proposals that an erasure
+	// removes, and searches the former topics of deleted FAQs.
+	featureEraseAllOldFAQText feature = level18
+
+	// featureProvisionalSlugs marks the slug of a draft that is started from a suggestion as provisional.
+	featureProvisionalSlugs feature = level18
+
+	// featureRedactInLinks also redacts a word where a link has it in encoded form.
+	featureRedactInLinks feature = level18
 )

@@ -11,9 +11,14 @@ import (
 // redactText removes a phrase from a text of a record, and reports whether it occurred. Redacting a word
 // always goes through it, so that a preview finds exactly what the command removes.
 func (s *state) redactText(in record, text string, p mask.Phrase) (string, bool) {
-	matches := p.Find(text)
+	matches := s.findPhrase(p, text)
 	s.preview.add(in, text, matches)
 	return mask.RedactMatches(text, matches), len(matches) > 0
+}
+
+func (s *state) findPhrase(p mask.Phrase, text string) []mask.Match {
+	p.InLinks = s.has(featureRedactInLinks)
+	return p.Find(text)
 }
 
 // redactNames removes a phrase from a list of names in place, and reports whether any had it.

@@ -164,6 +164,9 @@ func printErasure(w io.Writer, r adminapi.ErasureResult) {
 	for _, n := range r.Flagged {
 		fmt.Fprintf(w, "- ticket %d\n", n)
 	}
+	if kept := wording.KeptTexts(r.Review.Texts); kept != "" {
+		fmt.Fprintf(w, "\n%s\n", kept)
+	}
 	if r.Review.AuditLog {
 		fmt.Fprintf(w, "\n%s\n", wording.AuditLogKept)
 	}

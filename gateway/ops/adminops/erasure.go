@@ -129,12 +129,6 @@ func (p ErasurePreview) UnshownMentions() (text string) {
 	return strings.TrimSpace(text)
 }
 
-// ErasureKeptItem is something that an erasure keeps, although it may concern the person.
-type ErasureKeptItem struct {
-	Text string
-	Path string // of its staff page
-}
-
 // ReviewErasure counts the records and the uploaded import files that an erasure would delete, and
 // lists what an admin should review. If there are no records, it asks logContains whether the person
 // is in the Raft log, which also holds refused commands and overwritten values.
@@ -176,75 +170,6 @@ func inheritedWarning(tickets []uint64) string {
 		strings.Join(names, ", ") + "."
 }
 
-func keptItems(review desk.ErasureReview) (kept []ErasureKeptItem) {
-	for _, m := range review.NearMatches {
-		what := "name"
-		if strings.ContainsAny(m.Name, "0123456789") {
-			what = "number"
-		}
-		kept = append(kept, ErasureKeptItem{
-			Text: fmt.Sprintf("Similar %s: %s, in %s %d", what, m.Name, m.Kind, m.Number),
-			Path: fmt.Sprintf("/%ss/%d", m.Kind, m.Number),
-		})
-	}
-	for _, number := range review.Tickets {
-		kept = append(kept, ErasureKeptItem{
-			Text: fmt.Sprintf("Created from their chat, but with another email address: ticket %d", number),
-			Path: fmt.Sprintf("/tickets/%d", number),
-		})
-	}
-	for _, number := range review.Chats {
-		kept = append(kept, ErasureKeptItem{
-			Text: fmt.Sprintf("Their ticket was created from it, but for another email address: chat %d", number),
-			Path: fmt.Sprintf("/chats/%d", number),
-		})
-	}
-	for _, number := range review.Derived {
-		kept = append(kept, ErasureKeptItem{
-			Text: fmt.Sprintf("Split from their ticket, or began as a reply to it: ticket %d", number),
-			Path: fmt.Sprintf("/tickets/%d", number),
-		})
-	}
-	for _, e := range review.Joint {
-		path := entryPath(e.Entry)
-		if e.Forward != 0 {
-			path = fmt.Sprintf("/tickets/%d", e.Forward)
-		}
-		kept = append(kept, ErasureKeptItem{Text: "Written after a merge, so it may be about either patron: " + wording.MergedPatronsEntry(e), Path: path})
-	}
-	for _, f := range review.Files {
-		kept = append(kept, ErasureKeptItem{
-			Text: fmt.Sprintf("Sent by someone else: %s, in ticket %d", f.Name, f.Entry.Ticket),
-			Path: entryPath(f.Entry),
-		})
-	}
-	return append(kept, keptLibraryItems(review)...)
-}
-
-// keptLibraryItems lists the library's own records among those that an erasure keeps.
-func keptLibraryItems(review desk.ErasureReview) (kept []ErasureKeptItem) {
-	for _, slug := range review.FAQs {
-		kept = append(kept, ErasureKeptItem{Text: "Mentions them: FAQ " + slug, Path: "/faqs/" + slug})
-	}
-	for _, name := range review.SharedReplies {
-		kept = append(kept, ErasureKeptItem{Text: "Mentions them: saved reply " + name, Path: "/replies"})
-	}
-	for _, account := range review.ReplyOwners {
-		kept = append(kept, ErasureKeptItem{Text: "Mentions them: a personal saved reply of " + account, Path: "/people/" + account})
-	}
-	for _, id := range review.Departments {
-		kept = append(kept, ErasureKeptItem{Text: "Mentions them: a notice or text of department " + id, Path: "/departments/" + id})
-	}
-	for _, a := range review.Audit {
-		kept = append(kept, ErasureKeptItem{Text: fmt.Sprintf("May name them, but can't be changed: audit log entry %d (%s)", a.N, a.Of), Path: "/audit"})
-	}
-	return kept
-}
-
-func entryPath(e desk.EntryRef) string {
-	return fmt.Sprintf("/tickets/%d#e-%[1]d-%d", e.Ticket, e.Entry)
-}
-
 // DescribeErasedUploads describes n uploaded import files for a confirmation. It returns "" for none.
 func DescribeErasedUploads(n int) string {
 	if n == 0 {
@@ -260,7 +185,7 @@ func (m Manager) Erase(ctx context.Context, e Erasure) (uint64, error) {
 		return 0, err
 	}
 
-	if x.Kept, err = read(ctx, m, desk.Reader.ErasureKeptNumbers, x); err != nil {
+	if x, err = read(ctx, m, desk.Reader.ListKept, x); err != nil {
 		return 0, explainErasure(err)
 	}
 

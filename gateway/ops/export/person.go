@@ -20,9 +20,12 @@ import (
 type Exporter struct {
 	Store   desk.Store
 	Files   desk.Blobs
-	Patrons interface {
-		LookUp(ctx context.Context, actor desk.Actor, text string) ([]desk.Patron, int, error)
-	}
+	Patrons Directory
+}
+
+// Directory is the patron directory.
+type Directory interface {
+	LookUp(ctx context.Context, actor desk.Actor, text string) ([]desk.Patron, int, error)
 }
 
 // Tally summarizes the contents of an archive.
@@ -76,6 +79,13 @@ func (x Exporter) WritePerson(ctx context.Context, actor desk.Actor, email strin
 		return t, err
 	}
 
+	if len(t.Missing) > 0 {
+		text := "No node has these files:\n\n- " + strings.Join(t.Missing, "\n- ") + "\n"
+		if err := addToZip(z, "missing.txt", strings.NewReader(text)); err != nil {
+			return t, err
+		}
+	}
+
 	known, _, err := x.Patrons.LookUp(ctx, actor, email)
 	if err := desk.IgnoreHidden(err); err != nil {
 		return t, err
@@ -110,7 +120,12 @@ func (x Exporter) writeReview(
 				names = append(names, fmt.Sprintf("Left out for that reason: the ticket's subject, and chat %d", t.Chat))
 			}
 		}
-		return names, errors.Join(jointErr, err)
+
+		relayed, relayedErr := rd.RelayedTickets(email)
+		for _, number := range relayed {
+			names = append(names, fmt.Sprintf("Left out, because another sender forwarded or passed on their email: ticket %d", number))
+		}
+		return names, errors.Join(jointErr, err, relayedErr)
 	})
 	if err != nil || len(names) == 0 {
 		return nil, err

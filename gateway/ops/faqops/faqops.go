@@ -9,6 +9,7 @@
 package faqops
 
 import (
+	"cmp"
 	"context"
 	"errors"
 
@@ -55,15 +56,23 @@ func (o Ops) Create(ctx context.Context, faq desk.FAQ, proposal uint64) error {
 // Save applies a patch to an FAQ. It fails with Conflict if the FAQ has changed since stored was read,
 // and with NotFound if it was deleted.
 func (o Ops) Save(ctx context.Context, stored *desk.FAQ, patch Patch) error {
+	_, err := o.Update(ctx, stored, patch)
+	return err
+}
+
+// Update is like Save, and returns the FAQ's slug. A provisional one changes when a draft is published.
+func (o Ops) Update(ctx context.Context, stored *desk.FAQ, patch Patch) (slug string, err error) {
 	if patch.Answer != nil {
 		patch.Answer = new(safelink.Unwrap(*patch.Answer))
 	}
 
 	faq := patch.Apply(*stored)
 	if err := CheckAnswer(stored, faq.Answer); err != nil {
-		return err
+		return "", err
 	}
-	return o.commit(ctx, &desk.SetFAQ{FAQ: faq})
+
+	result, err := o.Commit(ctx, &desk.SetFAQ{FAQ: faq, FinalSlug: finalSlug(faq.Question)})
+	return cmp.Or(result.Value, stored.Slug), err
 }
 
 // CheckAnswer refuses an answer that is too complex to render. stored is nil for a new FAQ. An

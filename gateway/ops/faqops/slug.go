@@ -14,6 +14,15 @@ import (
 // IsReserved reports whether a slug would collide with another route under /faqs.
 func IsReserved(slug string) bool { return slices.Contains([]string{"new", "preview", "import"}, slug) }
 
+// finalSlug returns the value for desk.SetFAQ.FinalSlug.
+func finalSlug(question string) string {
+	slug := cmp.Or(faqfile.Slug(question), "faq")
+	if IsReserved(slug) {
+		return faqfile.SlugFor("2", slug)
+	}
+	return slug
+}
+
 // Slugs chooses the slugs of new FAQs. All libraries share one namespace.
 type Slugs struct {
 	rd      desk.Reader

@@ -7,6 +7,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/ops/adminops"
+	"refdesk/gateway/ops/export"
 	"refdesk/gateway/web/files"
 	"refdesk/gateway/web/staff/account"
 	"refdesk/gateway/web/staff/departments"
@@ -34,7 +35,7 @@ type AdminDeps struct {
 
 	FAQSearch faqs.Searcher
 	Accounts  system.MailAccounts
-	Patrons   imports.Patrons
+	Patrons   Patrons
 	Files     desk.Blobs
 	Push      account.Push
 	Webhooks  adminops.Webhooks
@@ -56,7 +57,12 @@ func (p *Pages) addAdminPages(d AdminDeps, uploads *files.Service) {
 	})
 	p.imports = imports.New(s, imports.Deps{Patrons: d.Patrons, Files: d.Files, PictureClient: d.PictureClient})
 	p.people = people.New(s, people.Deps{Connect: d.Connect})
-	p.privacy = privacy.New(s, privacy.Deps{Cluster: d.Cluster, Accounts: d.Accounts, StaffDomain: d.Connect.Library})
+	p.privacy = privacy.New(s, privacy.Deps{
+		Cluster:     d.Cluster,
+		Accounts:    d.Accounts,
+		Exporter:    export.Exporter{Store: s.Store, Files: d.Files, Patrons: d.Patrons},
+		StaffDomain: d.Connect.Library,
+	})
 	p.replies = savedreplies.New(s)
 	p.rotas = rotas.New(s)
 	p.stats = statistics.New(s, statistics.Deps{Files: d.Files, FeedFetched: d.StatsFetched})
@@ -69,4 +75,10 @@ func (p *Pages) addAdminPages(d AdminDeps, uploads *files.Service) {
 		Webhooks: d.Webhooks,
 		SMS:      d.SMS,
 	})
+}
+
+// Patrons is the patron directory.
+type Patrons interface {
+	imports.Patrons
+	export.Directory
 }

@@ -378,6 +378,7 @@ func (p *Pages) adminRoutes() []Route {
 		{post, "/widget/sites", lead, form(p.departments.ChangeSites)},
 		{get, "/erase", admin, p.privacy.ErasePage},
 		{post, "/erase", admin, form(p.privacy.PreviewErase)},
+		{post, "/erase/export", admin, form(p.privacy.ExportPerson)},
 		{post, "/erase/now", admin, form(p.privacy.Erase)},
 		{get, "/erase/{id}", admin, p.privacy.ErasurePage},
 	}

@@ -313,6 +313,7 @@ var pageRights = []pageRight{
 	{route: "POST /widget/sites", least: lead, does: nothing},
 	{route: "GET /erase", least: admins, does: nothing},
 	{route: "POST /erase", least: admins, does: nothing},
+	{route: "POST /erase/export", least: admins, does: nothing},
 	{route: "POST /erase/now", least: admins, does: nothing},
 	{route: "GET /erase/{id}", least: admins, does: nothing},
 	{route: "POST /faqs/pictures/add", least: lead, does: nothing},

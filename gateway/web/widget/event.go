@@ -109,7 +109,9 @@ func (s *Service) translate(rd desk.Reader, e desk.Event) (out Event, err error)
 		case desk.EndedSilent:
 			out.Until = new(e.At.Add(rd.Timeout(desk.TimeoutResumable)).Std())
 		default:
-			out.Until = new(e.At.Add(rd.Timeout(desk.TimeoutReopen)).Std())
+			if chat, err := rd.Chat(e.Chat); err == nil && !chat.Erased() {
+				out.Until = new(e.At.Add(rd.Timeout(desk.TimeoutReopen)).Std())
+			}
 		}
 	case desk.ChatReopened:
 		out.Kind = kindReopened

@@ -58,7 +58,7 @@ func isCrawler(userAgent string) bool {
 
 // addMiss records a search without results, unless it may contain personal data. library is "" for
 // desk-wide pages.
-func (c *faqCounts) addMiss(query, library string) {
+func (c *faqCounts) addMiss(query, library string, at time.Time) {
 	query = cleanLine(query)
 	if utf8.RuneCountInString(query) < 3 || utf8.RuneCountInString(query) > 120 || looksPersonal(query) {
 		return
@@ -68,7 +68,7 @@ func (c *faqCounts) addMiss(query, library string) {
 	defer c.mu.Unlock()
 
 	if len(c.misses) < maxCounted {
-		c.misses = append(c.misses, &desk.CountFAQMiss{Query: query, Library: library})
+		c.misses = append(c.misses, &desk.CountFAQMiss{Query: query, Library: library, At: desk.TimeOf(at)})
 	}
 }
 

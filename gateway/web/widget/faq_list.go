@@ -74,7 +74,7 @@ func (s *Service) fillSearch(r *http.Request, p *ui.FAQsPage, library string) er
 		return err
 	}
 	if !found.Good && !found.Danger && !found.Indexing {
-		s.faqCounts.addMiss(p.Query, library)
+		s.faqCounts.addMiss(p.Query, library, s.cfg.Now())
 	}
 
 	p.Heading = p.T["centre.search"] // chats record page titles, so the title omits the query

@@ -95,3 +95,15 @@ func FuzzDecoded(f *testing.F) {
 		}
 	})
 }
+
+func TestPhraseIsFoundInEncodedLinks(t *testing.T) {
+	for marked, phrase := range map[string]string{
+		"«Numbat#5521» x.test/?a=«Numbat%235521»&b=«numbat%25235521»&c=Numbat%2355210": "Numbat#5521",
+		"x.test/?q=a+«red+fox»&r=a%20«red%20fox», but red+fox, 100% «red fox»":         "red fox",
+		"«a+b» x.test/?p=«a+b»&q=«a%2Bb»":                                              "a+b",
+		"x.test/«K%C3%B6ln»/%ff":                                                       "Köln",
+	} {
+		p := Phrase{Text: phrase, WholeWords: true, InLinks: true}
+		assertMasks(t, func(text string) string { return RedactMatches(text, p.Find(text)) }, Redacted, marked)
+	}
+}

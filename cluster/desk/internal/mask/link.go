@@ -49,6 +49,19 @@ func decodeLink(link string) decodedText {
 	})
 }
 
+// plusAsSpace returns a text with spaces for the pluses in its URLs.
+func plusAsSpace(text string) string {
+	if !strings.Contains(text, "+") {
+		return text
+	}
+
+	spaced := []byte(text)
+	for _, link := range findLinks(text) {
+		copy(spaced[link.from:], strings.ReplaceAll(link.of(text), "+", " "))
+	}
+	return string(spaced)
+}
+
 // parameterPattern matches the value of a query, fragment or path parameter.
 func parameterPattern(name, value string) *regexp.Regexp {
 	return regexp.MustCompile(`(?i)[?&;#](?:` + name + `)=(` + value + `)`)

@@ -35,17 +35,10 @@ func (p Person) Redact(text string) (string, bool) {
 
 // Find returns what Redact replaces, in order.
 func (p Person) Find(text string) (found []Match) {
-	spans := p.findMentions(text)
-	slices.SortFunc(spans, func(a, b span) int { return a.from - b.from })
-
-	for _, s := range spans {
-		if last := len(found) - 1; last >= 0 && s.from < found[last].To {
-			found[last].To = max(found[last].To, s.to)
-		} else {
-			found = append(found, Match{From: s.from, To: s.to})
-		}
+	for _, s := range p.findMentions(text) {
+		found = append(found, Match{From: s.from, To: s.to})
 	}
-	return found
+	return mergeMatches(found)
 }
 
 func (p Person) findLiteral(text string) []span {

@@ -4,6 +4,7 @@ package mask
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -15,6 +16,7 @@ type Phrase struct {
 	Text       string
 	WholeWords bool // skip the matches inside longer words
 	Shortened  bool // the searched text may have been cut off with "…", as subjects are
+	InLinks    bool // also match it where it is percent-encoded, or where a URL has a plus for its spaces
 }
 
 // Match is an occurrence of a Phrase, as a range of bytes.
@@ -28,7 +30,36 @@ type Match struct {
 const minBrokenLen = 8
 
 // Find returns the matches in a text, in order. They do not overlap.
-func (p Phrase) Find(text string) (found []Match) {
+func (p Phrase) Find(text string) []Match {
+	if !p.InLinks || !strings.ContainsAny(text, "%+") {
+		return p.findLiteral(text)
+	}
+
+	// The decoded readings come first, because only they know that "%20fox" begins a word.
+	var found []Match
+	for _, reading := range slices.Compact([]string{text, plusAsSpace(text)}) {
+		link := decodeLink(reading)
+		for _, m := range p.findLiteral(link.text) {
+			found = append(found, Match{link.offsets[m.From], link.offsets[m.To], m.InWord})
+		}
+	}
+	return mergeMatches(append(found, p.findLiteral(text)...))
+}
+
+// mergeMatches sorts matches, and extends each by the later ones that overlap it.
+func mergeMatches(all []Match) (merged []Match) {
+	slices.SortStableFunc(all, func(a, b Match) int { return a.From - b.From })
+	for _, m := range all {
+		if last := len(merged) - 1; last >= 0 && m.From < merged[last].To {
+			merged[last].To = max(merged[last].To, m.To)
+		} else {
+			merged = append(merged, m)
+		}
+	}
+	return merged
+}
+
+func (p Phrase) findLiteral(text string) (found []Match) {
 	visible := strings.Join(strings.FieldsFunc(p.Text, isInvisible), "")
 	want := strings.ToLower(strings.Join(strings.Fields(visible), " "))
 	if want == "" {

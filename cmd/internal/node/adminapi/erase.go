@@ -102,6 +102,8 @@ type ErasureReview struct {
 	More    bool     `json:"more,omitempty"` // the lists are incomplete
 
 	AuditLog bool `json:"audit_log,omitempty"` // an entry there may name the person
+
+	Texts []desk.KeptKind `json:"texts,omitempty"` // the library's own records that mention the person
 }
 
 // Waiting lists the nodes that have not confirmed.

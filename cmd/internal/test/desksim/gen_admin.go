@@ -205,7 +205,7 @@ func (s *simulation) retentionGenerators() []generator {
 			if person.Name != "" && person.Card != "" {
 				person.Except = "Mary " + person.Name
 			}
-			return &desk.Erase{Person: person, Kept: maybe(s, "1 2 3 none")}
+			return &desk.Erase{Person: person, Kept: maybe(s, "1 2 3 none"), KeptTexts: rarely(s, "rota faq")}
 		}},
 		{40, byNode, func() desk.Command {
 			pick(s, func(e *desk.Erasure) bool { return e.Done == 0 })

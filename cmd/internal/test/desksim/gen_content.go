@@ -28,6 +28,8 @@ func (s *simulation) faq() desk.FAQ {
 		OldURL:    rarely(s, "https://old.example/faq/"+slug),
 		Library:   s.libraryID(),
 		Featured:  rarely(s, true),
+
+		ProvisionalSlug: s.flip(),
 	}
 }
 
@@ -46,7 +48,7 @@ func (s *simulation) phrasingSource() desk.PhrasingSource {
 func (s *simulation) faqGenerators() []generator {
 	return []generator{
 		{3, byLead, func() desk.Command {
-			return &desk.SetFAQ{FAQ: s.faq(), New: s.flip(), Proposal: maybe(s, optional[desk.FAQProposal](s, nil).Number)}
+			return &desk.SetFAQ{FAQ: s.faq(), New: s.flip(), Proposal: maybe(s, optional[desk.FAQProposal](s, nil).Number), FinalSlug: maybe(s, s.id())}
 		}},
 		{2, byLead, func() desk.Command { return &desk.DeleteFAQ{Slug: s.id()} }},
 		{1, byLead, func() desk.Command { return &desk.DeleteFAQHistory{Slug: pickAny[desk.FAQVersion](s).Slug} }},
@@ -62,7 +64,7 @@ func (s *simulation) faqGenerators() []generator {
 		{1, byPatron, func() desk.Command { return &desk.VoteFAQ{Slug: s.id(), Up: s.flip(), Changed: s.chance(20)} }},
 		{1, byNode, func() desk.Command { return &desk.CountFAQViews{Slug: s.id(), Views: s.upTo(5)} }},
 		{2, byNode, func() desk.Command {
-			return &desk.CountFAQMiss{Query: oneOf(s, s.subject(), s.text()), Library: s.libraryID()}
+			return &desk.CountFAQMiss{Query: oneOf(s, s.subject(), s.text()), Library: s.libraryID(), At: maybe(s, s.now.Add(-time.Minute))}
 		}},
 		{2, byNode, func() desk.Command {
 			return &desk.ProposePhrasing{Slug: s.id(), Number: oneOf(s, optional[desk.Chat](s, nil).Number, s.ticket()), Entry: 1}

@@ -30,6 +30,8 @@ type faqForm struct {
 	Updated                                        string        // version that the form is based on; see faqFormVersion
 	Deleted                                        string        // slug of the FAQ that was deleted while this text was being edited
 	Was                                            desk.FAQState // visibility of the FAQ when the form was opened
+
+	derivedSlug bool // the user left Slug empty
 }
 
 // Dir returns the dir attribute that the answer has on its public page.
@@ -255,6 +257,7 @@ func (p *Pages) AddFAQ(w http.ResponseWriter, r *http.Request, who *session.Iden
 			return err
 		}
 		f.Slug = slug
+		f.derivedSlug = true
 	}
 	return p.putFAQ(w, r, who, f, nil)
 }
@@ -325,21 +328,25 @@ func (p *Pages) putFAQ(w http.ResponseWriter, r *http.Request, who *session.Iden
 		maxPhrasings = max(maxPhrasings, len(old.Also))
 	}
 
+	slug := f.Slug
 	switch {
 	case !validDate:
 		err = form.Invalid("Enter the review date as year-month-day, or leave it empty.", "review").Err()
 	case len(*patch.Also) > maxPhrasings:
 		err = form.Invalid(tooManyPhrasingsText, "also").Err()
 	case old == nil:
-		err = p.faqOps(r, who).Create(r.Context(), patch.Apply(desk.FAQ{Slug: f.Slug}), f.Proposal)
+		err = p.faqOps(r, who).Create(r.Context(), patch.Apply(desk.FAQ{Slug: f.Slug, ProvisionalSlug: f.derivedSlug}), f.Proposal)
 	default:
-		err = p.faqOps(r, who).Save(r.Context(), old, patch)
+		slug, err = p.faqOps(r, who).Update(r.Context(), old, patch)
 	}
 
 	if old != nil && isStaleSave(err) {
 		return p.showStaleSave(w, r, who, f)
 	}
 	if err != nil {
+		if f.derivedSlug && session.Refusal(err, desk.Exists) == nil { // otherwise it would come back as typed
+			f.Slug = ""
+		}
 		err = session.Explain(err, faqFormError, desk.Invalid, desk.Exists, desk.NotFound)
 		return p.showFAQ(w, r, who, faqData{FAQ: old, Form: f}, err)
 	}
@@ -348,9 +355,9 @@ func (p *Pages) putFAQ(w http.ResponseWriter, r *http.Request, who *session.Iden
 	if old != nil {
 		storedTopics = old.Topics
 	}
-	kept, brokenLinks := p.faqSaveNotes(r, who, old)
+	kept, brokenLinks := p.faqSaveNotes(r, who, old, slug)
 	topicList := form.OneLineListWarning("topic", storedTopics, *patch.Topics)
-	return p.DoneWithWarnings(w, r, "/faqs/"+f.Slug, text+kept, p.missingPictureWarning(r, who, f.Answer), topicList, brokenLinks)
+	return p.DoneWithWarnings(w, r, "/faqs/"+slug, text+kept, p.missingPictureWarning(r, who, f.Answer), topicList, brokenLinks)
 }
 
 // faqOps returns the FAQ operations of the user, with the form's idempotency key.

@@ -58,14 +58,14 @@ func editorName(rd desk.Reader, account string) string {
 
 // faqSaveNotes returns what to add to the confirmation of a save: where the old text is, and whose
 // links broke. old is nil for a new FAQ.
-func (p *Pages) faqSaveNotes(r *http.Request, who *session.Identity, old *desk.FAQ) (kept, brokenLinks string) {
+func (p *Pages) faqSaveNotes(r *http.Request, who *session.Identity, old *desk.FAQ, slug string) (kept, brokenLinks string) {
 	if old == nil {
 		return "", ""
 	}
 
 	// The save has succeeded, so a failure here only loses the notes.
 	_ = p.View(r.Context(), who.Actor, func(rd desk.Reader) error {
-		saved, err := rd.FAQ(old.Slug)
+		saved, err := rd.FAQ(slug)
 		if err != nil {
 			return err
 		}
@@ -73,6 +73,9 @@ func (p *Pages) faqSaveNotes(r *http.Request, who *session.Identity, old *desk.F
 		replaced := saved.Question != old.Question || saved.Answer != old.Answer
 		if replaced && rd.KeepsFAQText(old) {
 			kept = " The old text stays under History for 90 days."
+		}
+		if slug != old.Slug {
+			kept += " Its short name now follows the question, so update any links to the draft."
 		}
 		if saved.State != desk.FAQPublished {
 			brokenLinks = p.brokenLinksWarning(rd, old)

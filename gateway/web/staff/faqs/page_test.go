@@ -69,7 +69,8 @@ func TestFAQs(t *testing.T) {
 		Made:     l.Store.Now(),
 		Updated:  l.Store.Now(),
 
-		DraftReason: "unpublished",
+		DraftReason:     "unpublished",
+		ProvisionalSlug: true,
 	}
 
 	if d := cmp.Diff(want, stafftest.ReadFAQ(l, want.Slug)); d != "" {

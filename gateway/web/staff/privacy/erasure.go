@@ -19,7 +19,10 @@ import (
 )
 
 // eraseForm identifies what to erase. It is only sent in POST bodies, because URLs may be logged.
-type eraseForm struct{ Number, Email, Name, Card string }
+type eraseForm struct {
+	Number, Email, Name, Card string
+	Export                    string // the address in the export form
+}
 
 // eraseData is the template data for the erasure form and the list of past erasures.
 type eraseData struct {
@@ -67,6 +70,9 @@ type erasureRow struct {
 
 	Mailboxes []mailboxProgress
 }
+
+// KeptTexts names the library's own records that still mention the person, or returns "".
+func (e erasureRow) KeptTexts() string { return wording.KeptTexts(e.Kept.Texts) }
 
 // nodeProgress is one node's progress in an erasure.
 type nodeProgress struct {

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package privacy serves the pages that erase a patron's data, and the audit log.
+// Package privacy serves the pages that export and erase a patron's data, and the audit log.
 package privacy
 
 import (
 	"refdesk/gateway/ops/adminops"
+	"refdesk/gateway/ops/export"
 	"refdesk/gateway/web/staff/session"
 )
 
@@ -12,6 +13,7 @@ import (
 type Deps struct {
 	Cluster     adminops.Cluster
 	Accounts    adminops.MailAccountLister
+	Exporter    export.Exporter
 	StaffDomain string // domain of the library's own XMPP server, if any
 }
 

@@ -3,6 +3,7 @@
 // Alerts for new chats and new lines: a sound, the page's title, and a notification if that was allowed. What rings has buttons in the
 // dock, unless its row of the board is in sight. A call for help has a line of its own above the dock.
 
+import { setTitlePrefix } from "../shared/title";
 import { announce } from "./announcer";
 import { hasAttention } from "./attention";
 import { notification } from "./notification";
@@ -23,7 +24,6 @@ export interface Ringing {
 
 export class Alerts {
   private readonly rings = new Map<number, Ringing>();
-  private readonly title = document.title;
   private readonly tones = new Sound(() => this.audioChanged());
   private timer = 0;
   private notes: Notification[] = [];
@@ -173,7 +173,7 @@ export class Alerts {
   private head(): void {
     const first = this.next();
     const n = this.rings.size + this.unread;
-    document.title = (n ? "(" + n + ") " : "") + (first ? `${first.chat} is ${first.urgent ? "urgent" : "waiting"} · ` : "") + this.title;
+    setTitlePrefix((n ? "(" + n + ") " : "") + (first ? `${first.chat} is ${first.urgent ? "urgent" : "waiting"} · ` : ""));
     if (n === 0) for (const note of this.notes.splice(0)) note.close();
   }
 

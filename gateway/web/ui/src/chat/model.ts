@@ -38,6 +38,7 @@ export class ChatModel {
   promisedUntil = ""; // by then staff have promised to be with the patron
   late = false; // the patron has waited longer than promised
   unattended = false; // nobody is on duty
+  endedBy = ""; // the staff member who closed it, if one did
   endedSilent = false; // it was closed because nobody wrote
   danger = false; // the patron has written, while waiting, that they are in danger
   answered = false; // by a member of staff
@@ -203,7 +204,8 @@ export class ChatModel {
         this.phase = "closed";
         this.writableUntil = e.writable_until ?? "";
         this.stillThereUntil = "";
-        this.endedSilent = !e.by;
+        this.endedSilent = !e.by && this.writableUntil !== ""; // an erased chat has neither
+        this.endedBy = e.by ?? "";
         if (e.by) this.by = e.by;
         return;
       case "reopened":

@@ -41,7 +41,7 @@ for (const [name, model, course, status, step, asksForAddress] of [
   ["timed out, not kept", timedOut, { ...address, notKept: true }, "closed.silent", "contact.not.kept", false],
   ["ticketed, not kept", { phase: "ticketed", ticket: 7 }, { ...address, notKept: true }, "missed", "ticket", false],
   ["ticketed", { phase: "ticketed", ticket: 7 }, address, "missed", "ticket", false],
-  ["closed by staff", { phase: "closed", by: "Ana" }, {}, "closed.by", "closed.writable", false],
+  ["closed by staff", { phase: "closed", by: "Ana", endedBy: "Ana" }, {}, "closed.by", "closed.writable", false],
   ["timed out", timedOut, {}, "closed.silent", "closed.continue", true],
   ["left unanswered", {}, { left: true, leftUnanswered: true }, "ended", "left.mail", true],
   ["left after an answer", { phase: "talking" }, { left: true }, "ended", "", false],

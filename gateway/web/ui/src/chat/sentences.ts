@@ -87,7 +87,7 @@ export function statusText(m: ChatModel, c: Course): string {
     case "ticketed":
       return t("missed");
     case "closed":
-      return m.endedSilent ? t("closed.silent") : m.by ? t("closed.by", { by }) : t("closed");
+      return m.endedSilent ? t("closed.silent") : m.endedBy ? t("closed.by", { by }) : t("closed");
   }
 }
 

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Keeps a ticket's thread and side panel current. It never changes the reply box or moves the focus.
+// Keeps a ticket's thread and side panel current. It never changes what the reply box would send, or moves the focus.
 
 import { $, make, setText } from "../shared/dom";
+import { setPageTitle } from "../shared/title";
 import { hasDraft } from "./boxes";
 import { updateUndo } from "./focus";
 import { announceTicket, keepCurrent } from "./live";
@@ -40,6 +41,14 @@ function keepReadingState(page: Document): void {
     const head = page.getElementById(badge.closest("li")?.id ?? "")?.querySelector(".entry-head, .audience");
     if (!head?.querySelector(".new")) head?.querySelector(".end")?.before(badge.cloneNode(true));
   }
+}
+
+/** Updates the reply box's preview of its quote, which may have been redacted. That of an outdated quote is removed. */
+function updateQuote(page: Document): void {
+  const shown = document.querySelector<HTMLElement>("[data-quote-of]");
+  const selector = `[data-quote-of="${shown?.dataset.quoteOf}"]`;
+  if (page.querySelector(selector)?.tagName === shown?.tagName) morphParts(page, [selector]);
+  else shown?.remove();
 }
 
 export class LiveThread {
@@ -101,7 +110,9 @@ export class LiveThread {
     this.fetched = fresh?.ticketsSeen ?? this.fetched;
     this.boxOutdated = audience(page) !== this.audience;
     keepReadingState(page);
+    updateQuote(page);
     morphParts(page, parts);
+    setPageTitle(page.title);
 
     const added = entries(document).find((entry: HTMLElement): boolean => !known.has(entry.id));
     if (added) setText($("thread-news"), `New message: ${added.querySelector(".entry-head")?.textContent}`);
