@@ -36,135 +36,149 @@ const (
 
 // Chat is a conversation between a patron and the desk. At any seq, at most one member of staff owns it.
 type Chat struct {
-	Number            uint64
-	ID                string // client-generated UUID
-	Token             string // hex SHA-256 of the patron's token
-	Department        string `departure:"history"`
-	State             ChatState
-	Owner             string   `departure:"release"` // account; "" unless claimed (or closed: who closed it)
-	Joined            []string `departure:"history"` // accounts that can write in it too
-	Watching          []string `departure:"history"` // accounts that only read
-	Name              string   `text:"name"`         // as the patron gave it, unverified
-	Email             string   `text:"address"`      // as the patron gave it, unverified
-	Locale            string
-	PageURL           string        `text:"name"`
-	PageTitle         string        `text:"name"`
-	Tags              []string      `text:"item"`
+	// Identity and state.
+	Number         uint64
+	ID             string // client-generated UUID
+	Token          string // hex SHA-256 of the patron's token
+	Department     string `departure:"history"`
+	State          ChatState
+	CloseReason    CloseReason
+	ImportedTicket uint64 `since:"7"` // its ticket in the system that both came from; see import_join.go
+
+	// The patron, and where they came from.
+	Name       string   `text:"name"`           // as the patron gave it, unverified
+	OtherNames []string `text:"name" since:"7"` // earlier values of Name, for retention to mask
+	Locale     string
+	PageURL    string `text:"name"`
+	PageTitle  string `text:"name"`
+	Invited    bool   `since:"6"` // the patron started it from the widget's proactive invitation
+
+	// The patron's email address.
+	Email           string      `text:"address"` // as the patron gave it, unverified
+	EmailFromPatron bool        `since:"7"`      // the patron entered Email, as opposed to staff
+	Verified        bool        `since:"4"`      // the patron has verified Email
+	Code            AddressCode `since:"4"`      // the pending verification code
+	ContactUntil    Time        // the widget asks for an email address until then; 0 = not asking
+
+	// HadStaffEmail is set for good once staff enter an address that the patron has not given.
+	HadStaffEmail bool `since:"9"`
+
+	// StaffEmailSeq is the desk's seq when staff last changed the patron's address, in the chat or its
+	// ticket, or 0; see readUpTo.
+	StaffEmailSeq uint64 `since:"17"`
+
+	// RetiredEmails has the addressID of each address that staff have removed or replaced.
+	RetiredEmails []string `since:"18"`
+
+	// TranscriptLink is the TranscriptLinkID of the emailed link that opens the chat; "" = none.
+	TranscriptLink string `since:"17"`
+
+	// Staff.
+	Owner             string        `departure:"release"` // account; "" unless claimed (or closed: who closed it)
+	Joined            []string      `departure:"history"` // accounts that can write in it too
+	Watching          []string      `departure:"history"` // accounts that only read
 	Offer             TransferOffer // the pending transfer, if any
-	Opened            Time
-	Queued            Time // queue sort key, earliest first: Since, unless a transfer changed it
-	ClaimedAt         Time
-	ClosedAt          Time
-	ClosedBy          string `departure:"history"`
-	MissedAt          Time
-	MessageCount      uint64 // number of the last message
-	PatronSeq         uint64 // seq of the patron's last message
-	Answered          bool   // staff have sent the patron more than holding replies
-	Received          uint64 // highest seq that the widget has received
-	Shown             uint64 // highest seq that the widget has displayed
-	Rings             uint64
-	Attached          []string // nodes on which the patron is attached
-	Detached          Time     // when the patron's last connection closed
-	LostAt            Time     // when the owner's last session ended
-	OwnerLossNotified bool     // the patron was notified that the owner is disconnected
-
-	Since        Time     // start of the patron's current or most recent wait; see Waiter
-	Step         uint64   // escalation steps done so far
-	Rung         []string `departure:"history"` // accounts it has rung for since it began to wait
-	RingAcked    []string `departure:"history"` // accounts in Rung whose client acknowledged the latest ring
-	Declined     []string `departure:"history"` // accounts in Rung that declined
-	Silent       uint64   // stage of the patron's silence; the chat counts against the owner's limit only at 0
-	CloseReason  CloseReason
-	ToTag        bool // closed without a tag before level 7; see NeedsWrapUp
-	Fields       []FieldValue
-	ContactUntil Time // the widget asks for an email address until then; 0 = not asking
-	Promise      WaitPromise
-	Score        uint64 // the patron's rating, 1–5; 0 = none
-	Comment      string `text:"words"` // submitted with the rating
-	Undo         ChatUndo
-	NoStore      bool // messages are deleted after the chat and never indexed
-	Masked       bool // everything that identifies the patron was removed
-
-	EmailFromPatron bool `since:"7"` // the patron entered Email, as opposed to staff
-
-	Verified bool        `since:"4"` // the patron has verified Email
-	Code     AddressCode `since:"4"` // the pending verification code
-	Partner  string      `since:"4"` // the partner library whose staff claimed it, if any; see Library
-
-	FollowUp WaitChannel `since:"5"` // where the patron waits after the chat, if State doesn't imply it; see List
-	Settled  uint64      `since:"5"` // patron messages up to this seq moved to the ticket or need no reply
-	Unrated  bool        `since:"5"` // the patron isn't asked for a rating
+	Partner           string        `since:"4"` // the partner library whose staff claimed it, if any; see Library
+	ClosedBy          string        `departure:"history"`
+	LostAt            Time          // when the owner's last session ended
+	OwnerLossNotified bool          // the patron was notified that the owner is disconnected
 
 	// With is the partner department to which a waiting chat was transferred. It rings there first.
 	With string `since:"5" departure:"history"`
 
+	// ReleasedBy is the owner from whom the chat returned to the queue, until it is claimed again.
+	ReleasedBy string `since:"9" departure:"history"`
+
+	// Times.
+	Opened    Time
+	ClaimedAt Time
+	MissedAt  Time
+	ClosedAt  Time
+
+	// The queue.
+	Since     Time   // start of the patron's current or most recent wait; see Waiter
+	Queued    Time   // queue sort key, earliest first: Since, unless a transfer changed it
+	Step      uint64 // escalation steps done so far
+	Rings     uint64
+	Rung      []string `departure:"history"` // accounts it has rung for since it began to wait
+	RingAcked []string `departure:"history"` // accounts in Rung whose client acknowledged the latest ring
+	Declined  []string `departure:"history"` // accounts in Rung that declined
+	Helped    bool     `since:"7"`           // the patron left the queue because they found the answer
+
 	// Unattended is set once a waiting patron was notified that no staff are on duty.
 	Unattended bool `since:"5"`
 
-	// Lapsed is when a promise last expired while the chat was claimed. The patron counts as
-	// waiting from then until the next reply.
-	Lapsed Time `since:"5"`
+	// Messages, and what the patron has seen of them.
+	MessageCount uint64 // number of the last message
+	PatronSeq    uint64 // seq of the patron's last message
+	Received     uint64 // highest seq that the widget has received
+	Shown        uint64 // highest seq that the widget has displayed
 
-	OtherNames []string `text:"name" since:"7"` // earlier values of Name, for retention to mask
+	// PatronSeen is the seq up to which the patron had seen the chat when they wrote. It is 0 if their last
+	// message did not say; see seenByWriting.
+	PatronSeen uint64 `since:"18"`
 
-	Invited bool `since:"6"` // the patron started it from the widget's proactive invitation
-	Helped  bool `since:"7"` // the patron left the queue because they found the answer
+	// LeftSeq is the desk's seq when the patron last ended the chat, or LeaveChat.Seen, or 0. Earlier messages
+	// count as seen.
+	LeftSeq uint64 `since:"17"`
 
-	ImportedTicket uint64 `since:"7"` // its ticket in the system that both came from; see import_join.go
+	// ClearedSeq is the desk's seq when the patron cleared the chat, or 0; see ClearChat.
+	ClearedSeq uint64 `since:"16"`
 
-	// OutOfReach is set when staff follow up with a patron who left without an answer, until the
-	// patron returns or the wait is settled. Meanwhile only an email reaches them.
-	OutOfReach   bool `since:"6"`
-	MailWithheld bool `since:"7"` // with OutOfReach: not even an email does; see withholdsMail
+	// The patron's presence.
+	Attached []string // nodes on which the patron is attached
+	Detached Time     // when the patron's last connection closed
+	Silent   uint64   // stage of the patron's silence; the chat counts against the owner's limit only at 0
 
-	// Undecided is set when the chat ends without staff closing it, until a person decides whether
-	// the question was answered or a ticket takes it over.
-	Undecided bool `since:"7"`
+	// Whether the patron waits for an answer.
+	Answered bool // staff have sent the patron more than holding replies
+	Promise  WaitPromise
+	FollowUp WaitChannel `since:"5"` // where the patron waits after the chat, if State doesn't imply it; see List
+	Settled  uint64      `since:"5"` // patron messages up to this seq moved to the ticket or need no reply
 
 	// Owed means that the patron is owed an answer whatever was written before, because the chat was
 	// handed over, a transfer failed, a wait was promised, or it needs follow-up. The next reply
 	// clears it.
 	Owed bool `since:"7"`
 
-	// ReleasedBy is the owner from whom the chat returned to the queue, until it is claimed again.
-	ReleasedBy string `since:"9" departure:"history"`
+	// Lapsed is when a promise last expired while the chat was claimed. The patron counts as
+	// waiting from then until the next reply.
+	Lapsed Time `since:"5"`
 
-	// HadStaffEmail is set for good once staff enter an address that the patron has not given.
-	HadStaffEmail bool `since:"9"`
+	// BeforeAnswer is set while a reply in the chat's ticket keeps it off the missed list.
+	BeforeAnswer answeredWait `since:"18"`
+
+	// OutOfReach is set when staff follow up with a patron who left without an answer, until the
+	// patron returns or the wait is settled. Meanwhile only an email reaches them.
+	OutOfReach   bool `since:"6"`
+	MailWithheld bool `since:"7"` // with OutOfReach: not even an email does; see withholdsMail
+
+	// Wrap-up and rating.
+	Tags    []string `text:"item"`
+	Fields  []FieldValue
+	ToTag   bool // closed without a tag before level 7; see NeedsWrapUp
+	Undo    ChatUndo
+	Score   uint64 // the patron's rating, 1–5; 0 = none
+	Comment string `text:"words"` // submitted with the rating
+	Unrated bool   `since:"5"`    // the patron isn't asked for a rating
+
+	// Undecided is set when the chat ends without staff closing it, until a person decides whether
+	// the question was answered or a ticket takes it over.
+	Undecided bool `since:"7"`
+
+	// Privacy and safety.
+	NoStore bool // messages are deleted after the chat and never indexed
+	Masked  bool // everything that identifies the patron was removed
 
 	// OptedOut means that the patron asked for NoStore, which a department can also impose.
 	OptedOut bool `since:"12"`
-
-	// ClearedSeq is the desk's seq when the patron cleared the chat, or 0; see ClearChat.
-	ClearedSeq uint64 `since:"16"`
-
-	// LeftSeq is the desk's seq when the patron last ended the chat, or LeaveChat.Seen, or 0. Earlier messages
-	// count as seen.
-	LeftSeq uint64 `since:"17"`
-
-	// PatronSeen is the seq up to which the patron had seen the chat when they wrote. It is 0 if their last
-	// message did not say; see seenByWriting.
-	PatronSeen uint64 `since:"18"`
-
-	// StaffEmailSeq is the desk's seq when staff last changed the patron's address, in the chat or its
-	// ticket, or 0; see readUpTo.
-	StaffEmailSeq uint64 `since:"17"`
 
 	// Danger is set once a message of the patron suggests that they are in danger. It only stops
 	// automatic emails and quotes; see chat_withheld.go.
 	Danger bool `since:"17"`
 
-	// TranscriptLink is the TranscriptLinkID of the emailed link that opens the chat; "" = none.
-	TranscriptLink string `since:"17"`
-
 	// WithheldSeq is the desk's seq when the chat last stopped being urgent, or 0. Earlier messages stay withheld.
 	WithheldSeq uint64 `since:"18"`
-
-	// RetiredEmails has the addressID of each address that staff have removed or replaced.
-	RetiredEmails []string `since:"18"`
-
-	// BeforeAnswer is set while a reply in the chat's ticket keeps it off the missed list.
-	BeforeAnswer answeredWait `since:"18"`
 }
 
 // TransferOffer is a transfer offered to a colleague. An empty To means none.

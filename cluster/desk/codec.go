@@ -17,7 +17,8 @@ import (
 // `desk:"-"` are left out.
 //
 // Field order defines the format: a released field must keep its position and type. Its name isn't
-// stored. A new field may go anywhere and is tagged with the feature level that introduces it:
+// stored. The order is that of the declaration, except for the records in codec_order.go. A new field
+// may go anywhere and is tagged with the feature level that introduces it:
 //
 //	Language string `since:"4"`
 //
@@ -126,9 +127,8 @@ func newShape(t reflect.Type) *shape {
 		s.hasSlices = s.kind == reflect.Slice || s.elem.hasSlices
 		s.zeroByte = s.kind == reflect.Slice && s.elem.kind != reflect.Uint8
 	case reflect.Struct:
-		for i := range t.NumField() {
-			f := t.Field(i)
-			if !f.IsExported() || f.Tag.Get("desk") == "-" {
+		for _, f := range exportedFields(t) {
+			if f.Tag.Get("desk") == "-" {
 				continue
 			}
 
@@ -142,7 +142,7 @@ func newShape(t reflect.Type) *shape {
 			}
 
 			inner := shapeOf(f.Type)
-			s.fields = append(s.fields, field{inner, i, uint8(since), parseTextField(f.Tag.Get("text"))})
+			s.fields = append(s.fields, field{inner, f.Index[0], uint8(since), parseTextField(f.Tag.Get("text"))})
 			s.newest = max(s.newest, uint8(since), inner.newest)
 			s.hasSlices = s.hasSlices || inner.hasSlices
 		}

@@ -127,3 +127,22 @@ func pinned(v any) []string {
 	slices.Reverse(layouts)
 	return slices.Compact(layouts)
 }
+
+func TestStoredOrderMustNameEachFieldOnce(t *testing.T) {
+	kind := reflect.TypeFor[struct{ A, B string }]()
+	fields := slices.Collect(kind.Fields())
+	if got := inStoredOrder(kind, fields, "B A"); got[0].Name != "B" || got[1].Name != "A" {
+		t.Errorf("got %v, want B and A", got)
+	}
+
+	for _, order := range []string{"A", "A A", "A B A", "A B C"} {
+		t.Run(order, func(t *testing.T) {
+			defer func() {
+				if recover() == nil {
+					t.Error("got no panic")
+				}
+			}()
+			inStoredOrder(kind, fields, order)
+		})
+	}
+}

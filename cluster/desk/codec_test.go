@@ -120,7 +120,7 @@ func fullRecord(kind recordType) any {
 	return r
 }
 
-// fill puts a different value into each exported field of what v points to.
+// fill puts a different value into each exported field of what v points to, in stored order.
 func fill(v any) {
 	n := 0
 	fillValue(reflect.ValueOf(v).Elem(), &n)
@@ -130,14 +130,12 @@ func fillValue(v reflect.Value, n *int) {
 	*n++
 	switch v.Kind() {
 	case reflect.Struct:
-		for i := range v.NumField() {
+		for _, f := range exportedFields(v.Type()) {
 			count := n
-			if f := v.Type().Field(i); !f.IsExported() {
-				continue
-			} else if _, later := f.Tag.Lookup("since"); later { // it changes no other field's value
+			if _, later := f.Tag.Lookup("since"); later { // it changes no other field's value
 				count = new(*n)
 			}
-			fillValue(v.Field(i), count)
+			fillValue(v.FieldByIndex(f.Index), count)
 		}
 	case reflect.Array:
 		for i := range v.Len() {

@@ -27,30 +27,65 @@ func ticketStates() []TicketState {
 
 // Ticket is a question that is answered by email or SMS. Tickets and chats share one number sequence.
 type Ticket struct {
+	// Identity and content.
 	Number     uint64
 	Department string `departure:"warn"`
 	State      TicketState
-	Subject    string         `text:"words"`
-	Name       string         `text:"name"`    // requester's name, as given
-	Email      string         `text:"address"` // requester's address; "" = cannot be answered yet
-	Verified   bool           // mail from Email was authenticated, or replied to ours
-	Cc         []string       `text:"address"`           // participants who get replies by default
-	Listed     []string       `text:"address" since:"4"` // participants who get replies only if selected
-	Others     []OtherAddress `since:"5"`                // other addresses in the requester's emails; staff can select them
-	Locale     string
-	Assignee   string   `departure:"release"` // account
-	Chat       uint64   // the chat it came from
-	Tags       []string `text:"item"`
-	Merged     uint64   // the ticket that this one was merged into
-	Links      []uint64 // related tickets
-	Failed     []string `text:"address"`      // addresses that mail could not be delivered to
-	By         string   `departure:"history"` // account that opened it for the patron
-	Opened     Time
-	Updated    Time   // last entry or change
-	ClosedAt   Time   // reset to 0 when retention masks the ticket
-	Entries    uint64 // number of the last entry
-	Unread     uint64 // messages since the last staff reply; see UnreadFor
-	Acked      bool   // an acknowledgement was sent
+	Subject    string       `text:"words"`
+	Entries    uint64       // number of the last entry
+	Tags       []string     `text:"item"`
+	Fields     []FieldValue `since:"6"` // values of custom fields
+	Spam       bool         `since:"4"`
+	Erasure    ErasureState `since:"9"` // see Erased
+
+	// The requester.
+	Name     string `text:"name"`    // requester's name, as given
+	Email    string `text:"address"` // requester's address; "" = cannot be answered yet
+	Verified bool   // mail from Email was authenticated, or replied to ours
+	Locale   string
+	Acked    bool // an acknowledgement was sent
+
+	// OtherNames are earlier values of Name, and the names on its chat and merged tickets, for
+	// retention to mask.
+	OtherNames []string `text:"name" since:"7"`
+
+	// Set instead of Email if the patron texted the library; see ticket_contact.go.
+	Phone     string   `text:"address" since:"7"`
+	PhoneHash string   `text:"address" since:"7"` // see IngestSMS
+	Via       SMSRoute `since:"7"`
+
+	// Other participants, and delivery.
+	Cc     []string       `text:"address"`           // participants who get replies by default
+	Listed []string       `text:"address" since:"4"` // participants who get replies only if selected
+	Others []OtherAddress `since:"5"`                // other addresses in the requester's emails; staff can select them
+	Failed []string       `text:"address"`           // addresses that mail could not be delivered to
+
+	// Where it came from.
+	By           string `departure:"history"` // account that opened it for the patron
+	Chat         uint64 // the chat it came from
+	StandsIn     bool   `since:"5"`  // created automatically, while the patron may still return to the chat; see promised
+	Missed       bool   `since:"6"`  // its chat had ended without an answer
+	Quiet        bool   `since:"17"` // it only carries its chat's unread messages; see ticket_quiet.go
+	ImportedChat uint64 `since:"7"`  // its chat in the system that both came from; see import_join.go
+	Question     string `since:"6"`  // ID of the RecordedQuestion that it follows up
+	SplitFrom    uint64 `since:"5"`  // the ticket that it was split from; see SplitTicket
+
+	// Origin is the ticket whose message it was split from or replies to, or the chat of ContactPatron. It
+	// passes on a patron's request not to keep their chat; see optedOut.
+	Origin uint64 `since:"17"`
+
+	// Who looks after it.
+	Assignee          string   `departure:"release"`            // account
+	KeptFor           string   `since:"5" departure:"skip"`     // out-of-office owner for whom Assignee or the department is covering
+	With              string   `since:"5" departure:"warn"`     // partner department asked to answer it, with the same access as Department
+	HandedOverBy      string   `since:"7" departure:"history"`  // account whose replies leave it open; see ticket_hand_over.go
+	HandedOverFrom    string   `since:"7" departure:"history"`  // its queue before the last hand-over
+	FormerDepartments []string `since:"17" departure:"history"` // those that it was moved from
+
+	// Times.
+	Opened   Time
+	Updated  Time // last entry or change
+	ClosedAt Time // reset to 0 when retention masks the ticket
 
 	// State is derived from these fields; see updateState.
 	Waiting      []ReplyWait  `since:"4"` // participants who are waiting for a reply
@@ -61,64 +96,22 @@ type Ticket struct {
 	NoAnswer     uint64       `since:"4"` // number of the latest "no answer needed" entry
 	OpenFor      []OpenReason `since:"8"`
 
-	Check AnswerCheck `since:"9"`
+	// Reminders and unread messages.
+	Check        AnswerCheck        `since:"9"`
+	SnoozedUntil Time               `since:"4" rewind:"keep"`    // end of the snooze; 0 = not snoozed
+	SnoozedBy    string             `since:"4" departure:"skip"` // account
+	Back         bool               `since:"4"`                  // returned from a snooze and not handled since
+	Unread       uint64             // messages since the last staff reply; see UnreadFor
+	ReadMarks    []TicketReadMarker `since:"4"` // per-account read positions
 
-	SnoozedUntil Time   `since:"4" rewind:"keep"`    // end of the snooze; 0 = not snoozed
-	SnoozedBy    string `since:"4" departure:"skip"` // account
-	Back         bool   `since:"4"`                  // returned from a snooze and not handled since
-	Spam         bool   `since:"4"`
-
-	KeptFor  string `since:"5" departure:"skip"` // out-of-office owner for whom Assignee or the department is covering
-	StandsIn bool   `since:"5"`                  // created automatically, while the patron may still return to the chat; see promised
-	Missed   bool   `since:"6"`                  // its chat had ended without an answer
-
-	With string `since:"5" departure:"warn"` // partner department asked to answer it, with the same access as Department
-
-	HandedOverBy   string `since:"7" departure:"history"` // account whose replies leave it open; see ticket_hand_over.go
-	HandedOverFrom string `since:"7" departure:"history"` // its queue before the last hand-over
-
-	FormerDepartments []string `since:"17" departure:"history"` // those that it was moved from
-
-	// Kept for statistics; see ticketSummary.
-	Channel     Channel `since:"6"`
-	FirstReply  Time    `since:"6"`
-	WasClosedAt Time    `since:"7"` // ClosedAt before retention reset it
-
-	// OtherNames are earlier values of Name, and the names on its chat and merged tickets, for
-	// retention to mask.
-	OtherNames []string `text:"name" since:"7"`
+	// Merges and links.
+	Merged uint64   // the ticket that this one was merged into
+	Parts  []uint64 `since:"4"` // the tickets that were merged into this one, or into one of those
+	Links  []uint64 // related tickets
 
 	// What this ticket added to the one that it was merged into; see carryValues.
 	CarriedTags   []string `text:"item" since:"7"`
 	CarriedFields []string `since:"7"` // field names
-
-	// Set instead of Email if the patron texted the library; see ticket_contact.go.
-	Phone     string   `text:"address" since:"7"`
-	PhoneHash string   `text:"address" since:"7"` // see IngestSMS
-	Via       SMSRoute `since:"7"`
-
-	SplitFrom uint64 `since:"5"` // the ticket that it was split from; see SplitTicket
-
-	ImportedChat uint64 `since:"7"` // its chat in the system that both came from; see import_join.go
-
-	Parent   uint64   `since:"7"` // set if this is a forward; see ticket_forward.go
-	Forwards []uint64 `since:"7"` // its forwards, and any others that include its messages
-
-	SubjectFrom uint64 `since:"8"` // for a forward, the ticket whose subject it was offered
-
-	Fields   []FieldValue `since:"6"` // values of custom fields
-	Question string       `since:"6"` // ID of the RecordedQuestion that it follows up
-
-	Parts     []uint64           `since:"4"` // the tickets that were merged into this one, or into one of those
-	ReadMarks []TicketReadMarker `since:"4"` // per-account read positions
-
-	Erasure ErasureState `since:"9"` // see Erased
-
-	Quiet bool `since:"17"` // it only carries its chat's unread messages; see ticket_quiet.go
-
-	// Origin is the ticket whose message it was split from or replies to, or the chat of ContactPatron. It
-	// passes on a patron's request not to keep their chat; see optedOut.
-	Origin uint64 `since:"17"`
 
 	// What UnmergeTicket restores; see ticket_merge_undo.go.
 	Merge        mergeEffect  `since:"17"`
@@ -127,6 +120,16 @@ type Ticket struct {
 	// What Undo restores; see ticket_change_undo.go.
 	LastChange undoPoint `since:"18"`
 	Untagged   uint64    `since:"18"` // checksum of the last removed tag, which may return even if it is not listed
+
+	// Forwards.
+	Parent      uint64   `since:"7"` // set if this is a forward; see ticket_forward.go
+	Forwards    []uint64 `since:"7"` // its forwards, and any others that include its messages
+	SubjectFrom uint64   `since:"8"` // for a forward, the ticket whose subject it was offered
+
+	// Kept for statistics; see ticketSummary.
+	Channel     Channel `since:"6"`
+	FirstReply  Time    `since:"6"`
+	WasClosedAt Time    `since:"7"` // ClosedAt before retention reset it
 }
 
 // Limits of a ticket.

@@ -60,96 +60,99 @@ const (
 
 // TicketEntry is one entry of a ticket. Entries are numbered 1..n within their ticket.
 type TicketEntry struct {
-	Ticket     uint64
-	N          uint64
-	Seq        uint64 // sequence number of its EntryAdded event
-	At         Time
-	Kind       EntryKind
-	From       From
-	By         string `departure:"history"` // account, when staff wrote or typed it
-	Name       string `text:"name"`         // sender's display name; untrusted
-	Email      string `text:"address"`      // sender's address
-	Text       string `text:"words"`
-	Truncated  bool   // the rest of the text is in Blob
-	Blob       string // hash of the raw email
-	BlobSize   uint64
-	Files      []MailFile
-	Variants   []string // hashes of other copies of the same email
-	Auto       bool     // automatically generated email
-	Auth       AuthState
-	Held       HeldReason
-	Problems   []string // problems found while parsing the email
-	MessageID  string   `text:"id"`      // incoming or outgoing, with angle brackets
-	Cc         []string `text:"address"` // other recipients of an incoming email, which staff can add
-	Recipients []string `text:"address"` // recipients of an outgoing email, fixed at creation
-	Mail       MailState
-	Purpose    MailPurpose
-	MailID     uint64         // the MailOut, once composed
-	HoldUntil  Time           // deadline for withdrawing the email
-	What       string         // type of a system entry: "bounced", "delayed", "mail-failed", "merged", …
-	Ref        uint64         // system entry: a MailOut or ticket; chat text: the chat (see Reader.TicketChatMessages)
-	References []string       `text:"id" since:"4"`    // Message-IDs of others' earlier emails in the thread
-	Ended      []ReplyWait    `since:"4"`              // waits that this reply ended; they resume if it is withdrawn or fails
-	Copies     []EntryRef     `since:"4"`              // copies of this reply for the patrons of merged tickets
-	PassedOn   bool           `since:"4"`              // IngestMail.PassedOn
-	CopyOf     EntryRef       `since:"4"`              // for such a copy, the original reply
-	Aside      bool           `since:"5"`              // a reply that isn't to the requester, or a held response to one
-	Others     []OtherAddress `since:"5"`              // other addresses in the email
-	Subject    string         `text:"words" since:"5"` // the email's subject
-	NewSubject bool           `since:"5"`              // IngestMail.NewSubject
-	Inline     bool           `since:"5"`              // IngestMail.Inline
-	Answers    PreChatSpan    `since:"6"`              // the part of Text that answers pre-chat questions
-	CardMasked bool           `since:"7"`              // a payment card number was removed from Text
+	// Identity.
+	Ticket    uint64
+	N         uint64
+	Seq       uint64 // sequence number of its EntryAdded event
+	At        Time
+	Kind      EntryKind
+	WrittenIn []uint64 `since:"9"` // for a jointEntry that an erasure has moved, the tickets of its thread
 
-	Quote  QuoteChoice  `since:"7"` // for a reply
-	Copied []CopiedFile `since:"7"` // see ForwardIncludedEntry
+	// The author.
+	From  From
+	By    string `departure:"history"` // account, when staff wrote or typed it
+	Name  string `text:"name"`         // sender's display name; untrusted
+	Email string `text:"address"`      // sender's address
+
+	// Content.
+	Subject    string      `text:"words" since:"5"` // the email's subject
+	Text       string      `text:"words"`
+	Formatted  bool        `since:"7"` // Text has markup for bold, links and lists; otherwise it is literal
+	Truncated  bool        // the rest of the text is in Blob
+	Trimmed    string      `text:"words" since:"9"` // IngestMail.Trimmed; never quoted, forwarded or indexed
+	Answers    PreChatSpan `since:"6"`              // the part of Text that answers pre-chat questions
+	Files      []MailFile
+	Copied     []CopiedFile `since:"7"`  // see ForwardIncludedEntry
+	DraftReply bool         `since:"18"` // a note whose text and files are its author's unsent reply
+
+	// Threading and addresses of an email.
+	MessageID  string         `text:"id"`           // incoming or outgoing, with angle brackets
+	References []string       `text:"id" since:"4"` // Message-IDs of others' earlier emails in the thread
+	Cc         []string       `text:"address"`      // other recipients of an incoming email, which staff can add
+	Others     []OtherAddress `since:"5"`           // other addresses in the email
+	Recipients []string       `text:"address"`      // recipients of an outgoing email, fixed at creation
+	Aside      bool           `since:"5"`           // a reply that isn't to the requester, or a held response to one
+
+	// The original of an incoming message.
+	Blob     string // hash of the raw email
+	BlobSize uint64
+	Variants []string // hashes of other copies of the same email
+	Date     Time     `since:"11"` // IngestMail.Date; see ArrivedLate
+	Sent     Time     `since:"8"`  // IngestSMS.Sent; see WrittenAt
 
 	// Set once a redaction or erasure has deleted the original email; see ticket_original.go.
 	OriginalGone bool         `since:"8"`
 	Saved        []FileSource `since:"8"` // parallel to Files
 
-	Formatted      bool   `since:"7"` // Text has markup for bold, links and lists; otherwise it is literal
-	RemotePictures uint64 `since:"7"` // IngestMail.RemotePictures
-
-	Target string `since:"7" departure:"history"` // the account or department of a hand-over; see AssignedToStaff
-
-	Settled []OpenReason `since:"8"` // reasons that this reply ended; they return if it is withdrawn
-
-	Sent Time `since:"8"` // IngestSMS.Sent; see WrittenAt
-
-	Holding bool `since:"9"` // this reply contains a holding reply; see SavedReply.Holding
-
-	WrittenIn []uint64 `since:"9"` // for a jointEntry that an erasure has moved, the tickets of its thread
-
-	Trimmed   string `text:"words" since:"9"` // IngestMail.Trimmed; never quoted, forwarded or indexed
-	MayRepeat bool   `since:"9"`              // see IngestMail.MayRepeat and flagRepeats
-
-	QuoteMasked bool `since:"9"` // IngestMail.QuoteMasked
-
-	BeforeContact settledWait `since:"9"` // in the first entry of ContactPatron; see MarkWrongPerson
-
-	Date Time `since:"11"` // IngestMail.Date; see ArrivedLate
-
-	// Unseen marks chat messages that were written before the patron left, and emailed in a ticket that
-	// already existed. They are no reply to that ticket.
-	Unseen bool `since:"17"`
-
-	MayExpire  bool `since:"17"` // see quietDeadline
-	LateAnswer bool `since:"17"` // see chat_late_answer.go
-
-	NewSender bool `since:"17"` // accepting this email added its sender to the ticket, as a default recipient
+	// What was found in an incoming email.
+	Auto           bool // automatically generated email
+	Auth           AuthState
+	Held           HeldReason
+	Problems       []string // problems found while parsing the email
+	PassedOn       bool     `since:"4"`  // IngestMail.PassedOn
+	NewSubject     bool     `since:"5"`  // IngestMail.NewSubject
+	Inline         bool     `since:"5"`  // IngestMail.Inline
+	RemotePictures uint64   `since:"7"`  // IngestMail.RemotePictures
+	CharsetAssumed bool     `since:"17"` // IngestMail.CharsetAssumed
+	NewSender      bool     `since:"17"` // accepting this email added its sender to the ticket, as a default recipient
 
 	// DeselectedSeq is set if accepting a NewSender's email deselected a Cc. It is the seq from which the
 	// email is news again, for staff who are writing a reply.
 	DeselectedSeq uint64 `since:"17"`
 
-	CharsetAssumed bool `since:"17"` // IngestMail.CharsetAssumed
+	// Masking and redaction.
+	CardMasked  bool `since:"7"` // a payment card number was removed from Text
+	QuoteMasked bool `since:"9"` // IngestMail.QuoteMasked
+	MayRepeat   bool `since:"9"` // see IngestMail.MayRepeat and flagRepeats
 
-	SnoozedUntil Time `since:"18" rewind:"keep"` // see SnoozeEndedEarly
-	DraftReply   bool `since:"18"`               // a note whose text and files are its author's unsent reply
+	// An outgoing message.
+	Mail      MailState
+	Purpose   MailPurpose
+	MailID    uint64      // the MailOut, once composed
+	HoldUntil Time        // deadline for withdrawing the email
+	MayExpire bool        `since:"17"` // see quietDeadline
+	Quote     QuoteChoice `since:"7"`  // for a reply
+	Copies    []EntryRef  `since:"4"`  // copies of this reply for the patrons of merged tickets
+	CopyOf    EntryRef    `since:"4"`  // for such a copy, the original reply
 
-	interim bool // not stored: this reply ends no wait
-	closes  bool // not stored: its author chose to close the ticket
+	// What a reply does to the waits of its ticket and chat.
+	Holding       bool         `since:"9"`  // this reply contains a holding reply; see SavedReply.Holding
+	Ended         []ReplyWait  `since:"4"`  // waits that this reply ended; they resume if it is withdrawn or fails
+	Settled       []OpenReason `since:"8"`  // reasons that this reply ended; they return if it is withdrawn
+	LateAnswer    bool         `since:"17"` // see chat_late_answer.go
+	BeforeContact settledWait  `since:"9"`  // in the first entry of ContactPatron; see MarkWrongPerson
+	interim       bool         // not stored: this reply ends no wait
+	closes        bool         // not stored: its author chose to close the ticket
+
+	// Unseen marks chat messages that were written before the patron left, and emailed in a ticket that
+	// already existed. They are no reply to that ticket.
+	Unseen bool `since:"17"`
+
+	// A system entry.
+	What         string // type of a system entry: "bounced", "delayed", "mail-failed", "merged", …
+	Ref          uint64 // system entry: a MailOut or ticket; chat text: the chat (see Reader.TicketChatMessages)
+	Target       string `since:"7" departure:"history"` // the account or department of a hand-over; see AssignedToStaff
+	SnoozedUntil Time   `since:"18" rewind:"keep"`      // see SnoozeEndedEarly
 }
 
 // ArrivedLate reports whether e is an email that was sent more than a day before the desk read it. Its
