@@ -105,7 +105,7 @@ func TestBrowserCardStaysWithItsChat(t *testing.T) {
 	open(mia)
 	s.WaitFor(card + ` === "Mia,mia@example.org,0042" && $("#patron-said").textContent === "Not saved yet."`)
 	s.Click("#patron-save")
-	s.WaitFor(`$("#patron-said").textContent === "Saved." && sessionStorage.getItem("refdesk:board:cards") === "{}"`)
+	s.WaitFor(`$("#patron-said").textContent === "Saved. The library card is an internal note in the chat." && sessionStorage.getItem("refdesk:board:cards") === "{}"`)
 }
 
 func TestBrowserReplyBoxNamesPatronWhileTyping(t *testing.T) {

@@ -163,7 +163,7 @@ func TestBrowserPatron(t *testing.T) {
 	s.Click("#patron-people button")
 	s.WaitFor(`$("#patron-email").value === "mia@example.org" && $("#patron-card").value === "0042"`)
 	s.Click("#patron-save")
-	s.WaitFor(`$("#patron-said").textContent === "Saved." && $("#pane-title").textContent === "1 Mia Lindqvist"`)
+	s.WaitFor(`$("#patron-said").textContent === "Saved. The library card is an internal note in the chat." && $("#pane-title").textContent === "1 Mia Lindqvist"`)
 	if chat := v.Chat(n); chat.Name != "Mia Lindqvist" || chat.Email != "mia@example.org" {
 		t.Errorf("saved contact = %s, %s; want Mia Lindqvist, mia@example.org", chat.Name, chat.Email)
 	}
