@@ -80,7 +80,13 @@ func (s *simulation) faqGenerators() []generator {
 			}
 		}},
 		{1, byLead, func() desk.Command { return &desk.DismissPhrasing{Source: s.phrasingSource()} }},
-		{2, byLead, func() desk.Command { return &desk.RestorePhrasing{Source: s.phrasingSource()} }},
+		{2, byLead, func() desk.Command {
+			source := s.phrasingSource()
+			if source.Query != "" { // chance alone seldom settles the one that is restored
+				s.do(cliActor, &desk.DismissPhrasing{Source: source})
+			}
+			return &desk.RestorePhrasing{Source: source}
+		}},
 		{1, byLead, func() desk.Command { return &desk.SetSynonyms{Text: maybe(s, "renew, extend")} }},
 		{2, byStaff, func() desk.Command { return &desk.SetSavedReply{SavedReply: s.savedReply()} }},
 		{1, byStaff, func() desk.Command { return &desk.UseSavedReply{Name: s.id()} }},
