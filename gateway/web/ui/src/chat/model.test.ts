@@ -73,7 +73,12 @@ for (const [name, events, want] of [
     [claimed, still, closed],
     { phase: "closed", endedSilent: false, writableUntil: later, stillThereUntil: "" },
   ],
-  ["a timeout closes a chat", [claimed, { kind: "closed" }], { phase: "closed", endedSilent: true, by: "Ana" }],
+  [
+    "a timeout closes a chat",
+    [claimed, { kind: "closed", writable_until: later }],
+    { phase: "closed", endedSilent: true, by: "Ana" },
+  ],
+  ["an erasure closes a chat", [claimed, { kind: "closed" }], { phase: "closed", endedSilent: false, endedBy: "" }],
   [
     "a claimed chat reopens with its operator",
     [claimed, closed, { kind: "reopened" }],
