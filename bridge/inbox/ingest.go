@@ -270,22 +270,6 @@ func (ib *Inbox) sentByDesk(m *mail.Message) bool {
 	return ib.cfg.Instance != "" && m.Header.Raw("X-Refdesk-Instance") == ib.cfg.Instance
 }
 
-// dedupe returns a message's deduplication key. It hashes only data that does not change in
-// transit, so the key is the same on every node and in every mailbox.
-func dedupe(group string, m *mail.Message, s *spool) string {
-	h := sha256.New()
-	for _, part := range []string{
-		group,
-		strings.TrimSpace(m.MessageID),
-		hex.EncodeToString(s.bodyHash[:]),
-		strings.ToLower(m.FromAddress().Addr),
-		strings.TrimSpace(m.Header.Raw("Date")),
-	} {
-		fmt.Fprintf(h, "%d:%s|", len(part), part)
-	}
-	return hex.EncodeToString(h.Sum(nil))
-}
-
 // bodyHash hashes the text with normalised whitespace, to detect auto-responder loops.
 func bodyHash(text string, s *spool) string {
 	var words []byte

@@ -190,8 +190,8 @@ func (b *Mailbox) hasReceived(ctx context.Context, m *mail.Message, s *spool) (k
 	// The dedupe key includes the department, and the account may have served another one before.
 	known, err = desk.Get(ctx, b.inbox.store, desk.NodeActor(b.inbox.cfg.Node), func(r desk.Reader) bool {
 		return slices.ContainsFunc(departments, func(group string) bool {
-			record, err := r.MailIn(group, dedupe(group, m, s))
-			return err == nil && b.isOwnCopy(record, current)
+			record := findRecord(r, group, m, s)
+			return record != nil && b.isOwnCopy(record, current)
 		})
 	})
 	return known, current, err

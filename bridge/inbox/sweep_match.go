@@ -56,10 +56,13 @@ func (p *sweepPass) identify(ctx context.Context, x messageInfo) (bool, error) {
 		for _, group := range append(r.MailGroups(), email.Department) {
 			for _, s := range []*spool{in.spool, beginning} {
 				k := recordKey{group, dedupe(group, m, s)}
-				_, err := r.MailIn(k.Group, k.Dedupe)
+				record := findRecord(r, group, m, s)
+				if record != nil {
+					k.Dedupe = record.Dedupe
+				}
 
 				// An import may yet record it for its department.
-				if (err == nil || group == email.Department) && !slices.Contains(email.Keys, k) {
+				if (record != nil || group == email.Department) && !slices.Contains(email.Keys, k) {
 					email.Keys = append(email.Keys, k)
 				}
 			}
