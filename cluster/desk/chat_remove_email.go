@@ -61,6 +61,7 @@ func (s *state) removeEmail(chat *Chat) Result {
 		return result
 	case s.mayRedirect(t, chat, previous):
 		s.redirectTicket(t, chat)
+		s.deselectAllCc(t)
 	default:
 		s.addSystemEntry(t, RequesterRemovedInChat, "", chat.Number)
 		s.stopEmailsToResend(t, addressChangedReason)
@@ -70,6 +71,15 @@ func (s *state) removeEmail(chat *Chat) Result {
 	result.Seq = s.meta.Seq
 	result.Ticket = t.Number
 	return result
+}
+
+// deselectAllCc moves a ticket's Cc recipients to Listed after its requester's address was removed. A
+// ticket without a requester has no Cc, but staff must still be able to select and answer them.
+func (s *state) deselectAllCc(t *Ticket) {
+	cc := t.Cc
+	t.Cc = nil
+	t.addListed(cc)
+	put(s, t)
 }
 
 // clearChatEmail removes a chat's own address, and stores the chat. If messages were about to be emailed,

@@ -380,11 +380,8 @@ func (x *SetTicketRequester) apply(s *state) (Result, error) {
 
 	ccCancelled := s.cancelRemovedCc(t, formerCc)
 	result = result.and(s.cancelMailTo(t, old))
-	if x.RemoveEmail { // without a requester there is no Cc, but staff must still be able to answer them
-		cc := t.Cc
-		t.Cc = nil
-		t.addListed(cc)
-		put(s, t)
+	if x.RemoveEmail {
+		s.deselectAllCc(t)
 	}
 	if ccCancelled {
 		result.Seq = s.meta.Seq
