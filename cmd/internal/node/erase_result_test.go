@@ -16,6 +16,7 @@ import (
 	"refdesk/cluster/lib/testenv"
 	"refdesk/cmd/internal/node/adminapi"
 	"refdesk/cmd/internal/node/jobs"
+	"refdesk/gateway/web/webtest"
 )
 
 var tove = adminapi.EraseArgs{Email: "tove@patron.test", Name: "Tove Hallberg"}
@@ -120,6 +121,19 @@ func TestOpenDepartmentFormDoesNotRestoreErasedName(t *testing.T) {
 
 	conflict := d.postRefused(path, edited, http.StatusConflict)
 	d.assertShows(conflict, "changed “Notice for staff” in the meantime", `name="within" value="6"`)
+	d.assertOmits(d.storedText(), "hallberg")
+}
+
+func TestOpenFAQFormDoesNotRestoreErasedName(t *testing.T) {
+	const path = "/faqs/map"
+	d := newErasureDesk(t)
+	d.staffPage("/faqs/new", faqForm("Tove Hallberg drew it.", "draft"))
+	form := d.fillForm(path, url.Values{"topics": {"Maps"}, "state": {"published"}})
+	d.eraseTove()
+
+	conflict := d.postRefused(path, form, http.StatusConflict)
+	d.staffPage(path, webtest.ReadForm(t, conflict, path).With(url.Values{"state": {"published"}}))
+	d.assertShows(d.staffPage(path, nil), "[redacted] drew it.", "Maps")
 	d.assertOmits(d.storedText(), "hallberg")
 }
 
