@@ -53,7 +53,7 @@ const (
 	// removes, and searches the former topics of deleted FAQs.
 	featureEraseAllOldFAQText feature = level18
 
-	// featureProvisionalSlugs marks the slug of a draft that is started from a suggestion as provisional.
+	// featureProvisionalSlugs sets FAQ.ProvisionalSlug for existing drafts, and for those started from a suggestion.
 	featureProvisionalSlugs feature = level18
 
 	// featureRedactInLinks also redacts a word where a link has it in encoded form.

@@ -53,6 +53,9 @@ func (x *RaiseLevel) apply(s *state) (Result, error) {
 	}
 
 	s.meta.Level = x.Level
+	if !featureProvisionalSlugs.enabledAt(from) && s.has(featureProvisionalSlugs) {
+		s.markProvisionalSlugs()
+	}
 	return s.emit(Event{Kind: LevelRaised, N: x.Level}), nil
 }
 
