@@ -17,7 +17,8 @@ func TranscriptLinkID(chat *Chat, address string) string {
 	return addressID("transcript", chat, address)
 }
 
-// addressID returns a hash of an address that is specific to a purpose and a chat.
+// addressID hashes an email address together with a purpose and the chat's token, so that the result
+// cannot be matched with that of another chat or purpose.
 func addressID(purpose string, chat *Chat, address string) string {
 	sum := sha256.Sum256([]byte(purpose + " " + chat.Token + " " + lower(strings.TrimSpace(address))))
 	return hex.EncodeToString(sum[:12])

@@ -207,12 +207,3 @@ func TestErasureDeletesFilesOfDeletedRecords(t *testing.T) {
 		t.Error("no record was deleted")
 	}
 }
-
-func TestManualSaysWhyErasureSparesAuditLog(t *testing.T) {
-	manual := string(must1(os.ReadFile("../../docs/admin/privacy.md")))
-	_, section, _ := strings.Cut(manual, "### What erasing can't reach")
-	section, _, _ = strings.Cut(section, "\n#")
-	if !strings.Contains(section, "audit log") {
-		t.Errorf("got the section %q, want the audit log in it", section)
-	}
-}

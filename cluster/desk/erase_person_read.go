@@ -15,7 +15,7 @@ func (r Reader) NumbersByEmail(email string) (chats, tickets []uint64, err error
 	if err := r.authorize(EraseRecords, AccessObject{}); err != nil {
 		return nil, nil, err
 	}
-	if !IdentifiesPerson(email) {
+	if !IsPersonAddress(email) {
 		return nil, nil, refuseField(Invalid, FieldEmail)
 	}
 
@@ -50,8 +50,8 @@ func (r Reader) NumbersByEmail(email string) (chats, tickets []uint64, err error
 	return slices.Compact(chats), slices.Compact(tickets), nil
 }
 
-// IdentifiesPerson reports whether a text is an email address or a whole phone number.
-func IdentifiesPerson(address string) bool {
+// IsPersonAddress reports whether address is a valid email address, or a phone number with its country code.
+func IsPersonAddress(address string) bool {
 	return ValidEmail(address) || isPersonalPhone(PersonByContact(address).Phone)
 }
 

@@ -10,7 +10,8 @@ const (
 	messageWithheld = "Your message in chat $chat was not emailed, because the patron may be in danger."
 )
 
-// HowToEmail says how to email a chat's patron on purpose.
+// HowToEmail returns a sentence that tells staff how they can still email a patron whose chat sends no
+// automatic email.
 func HowToEmail(r desk.Reader, chat *desk.Chat) string {
 	if _, err := r.TicketOf(chat.Number); err == nil {
 		return "If email is safe for them, reply in the ticket."

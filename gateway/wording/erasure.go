@@ -32,13 +32,14 @@ var keptPlaces = map[desk.KeptKind]struct{ unnamed, named string }{
 	desk.KeptWebhook:       {"a webhook or its last response", ""},
 }
 
-// KeptText names a record that an erasure keeps.
+// KeptText describes a record that still mentions an erased person, such as "the rota of department maps".
 func KeptText(text desk.KeptText) string {
 	place := keptPlaces[text.Kind]
 	return strings.ReplaceAll(cmp.Or(place.named, place.unnamed), "{id}", text.ID)
 }
 
-// KeptTexts words desk.ErasureKept.Texts for the result of an erasure. It returns "" for none.
+// KeptTexts returns a notice that lists the kinds of record which still mention an erased person. It
+// returns "" if kinds is empty.
 func KeptTexts(kinds []desk.KeptKind) string {
 	if len(kinds) == 0 {
 		return ""

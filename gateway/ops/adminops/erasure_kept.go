@@ -10,7 +10,8 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// ErasureKeptItem is something that an erasure keeps, although it may concern the person.
+// ErasureKeptItem is one line in an erasure's preview. It names a record that the erasure leaves unchanged,
+// and that an admin should review because it may be about the patron.
 type ErasureKeptItem struct {
 	Text string
 	Path string // of its staff page, if it has one

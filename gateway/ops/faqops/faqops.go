@@ -60,7 +60,8 @@ func (o Ops) Save(ctx context.Context, stored *desk.FAQ, patch Patch) error {
 	return err
 }
 
-// Update is like Save, and returns the FAQ's slug. A provisional one changes when a draft is published.
+// Update is like Save, but also returns the FAQ's slug, which can change when a draft is first published;
+// see desk.FAQ.ProvisionalSlug.
 func (o Ops) Update(ctx context.Context, stored *desk.FAQ, patch Patch) (slug string, err error) {
 	if patch.Answer != nil {
 		patch.Answer = new(safelink.Unwrap(*patch.Answer))

@@ -386,7 +386,8 @@ func (h *testDesk) kill(node int) {
 	h.services[node].server.Stop() // sockets are no longer the server's to close
 }
 
-// missNewestChat makes the newest waiting chat a missed one, while its patron is still there.
+// missNewestChat has staff close the newest waiting chat without an answer, so that it is listed as missed
+// while its patron is still connected.
 func (h *testDesk) missNewestChat() {
 	h.t.Helper()
 	n := h.lastChat(desk.Waiting)

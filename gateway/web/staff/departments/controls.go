@@ -13,7 +13,8 @@ import (
 	"refdesk/gateway/web/staff/form"
 )
 
-// control is a part of a department's form that is saved or left as a whole.
+// control is one labelled input of a department's form, or a group such as one day's hours. Concurrent
+// edits are merged control by control.
 type control struct {
 	label  string
 	values url.Values // what its inputs submit

@@ -43,8 +43,8 @@ func parseDepartmentVersion(seen string) departmentVersion {
 
 func joinLines(lines []string) string { return strings.Join(lines, "\n") }
 
-// rebaseForm gives the controls that the user has not changed their stored values. It returns the labels
-// of the others that have also been changed in the store since the form was opened.
+// rebaseForm updates submitted in place: each control that the user has not changed gets its current stored
+// value. It returns the labels of the controls that both the user and someone else have changed.
 func rebaseForm(rd desk.Reader, stored *desk.Department, admin bool, submitted url.Values) (conflicts []string) {
 	if submitted.Get("seen") == "" {
 		return nil
@@ -76,7 +76,7 @@ func rebaseForm(rd desk.Reader, stored *desk.Department, admin bool, submitted u
 	return conflicts
 }
 
-// conflictError reports the result of rebaseForm.
+// conflictError returns the error that names the controls with conflicting edits.
 func conflictError(labels []string) error {
 	var quoted []string
 	for _, label := range labels {

@@ -14,7 +14,7 @@ import (
 // ExportPerson handles POST /erase/export, which sends the archive of a patron's data.
 func (p *Pages) ExportPerson(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	address := form.Field(r, "export-email")
-	if !desk.IdentifiesPerson(address) {
+	if !desk.IsPersonAddress(address) {
 		problem := form.Invalid("Enter an email address, or a whole phone number with its country code.", "export-email")
 		return p.showErase(w, r, who, eraseForm{Export: address}, problem.Err())
 	}
