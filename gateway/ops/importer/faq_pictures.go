@@ -15,7 +15,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/format/photo"
+	"refdesk/cluster/lib/photo"
 )
 
 // dataURLRE matches an image embedded in Markdown: (data:image/png;picture=ID;base64,…). Only

@@ -254,7 +254,7 @@ func TestReceive(t *testing.T) {
 // GPS metadata is removed from an uploaded photo, and a truncated photo is rejected.
 func TestPhotoLocationIsStripped(t *testing.T) {
 	s := newFixture(t)
-	photo, err := os.ReadFile("../../format/photo/testdata/position.jpg")
+	photo, err := os.ReadFile("../../../cluster/lib/photo/testdata/position.jpg")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/format/photo"
+	"refdesk/cluster/lib/photo"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/files"
 )

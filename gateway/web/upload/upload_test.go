@@ -130,7 +130,7 @@ func TestSlotWorksOnAnyNode(t *testing.T) {
 // GPS metadata is removed from an XMPP upload, although that makes the file smaller than its slot.
 func TestStaffPhotoLocationIsStripped(t *testing.T) {
 	h := newTestDesk(t)
-	photo, err := os.ReadFile("../../format/photo/testdata/position.jpg")
+	photo, err := os.ReadFile("../../../cluster/lib/photo/testdata/position.jpg")
 	if err != nil {
 		t.Fatal(err)
 	}

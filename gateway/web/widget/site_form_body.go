@@ -15,7 +15,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/format/photo"
+	"refdesk/cluster/lib/photo"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/files"
 )

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/format/photo"
+	"refdesk/cluster/lib/photo"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/files"
 	"refdesk/gateway/web/internal/input"

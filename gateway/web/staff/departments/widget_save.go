@@ -15,7 +15,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/locale"
-	"refdesk/gateway/format/photo"
+	"refdesk/cluster/lib/photo"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/files"
 	"refdesk/gateway/web/staff/form"
