@@ -2,9 +2,11 @@
 
 // Package safelink unwraps the links that Microsoft 365's Safe Links has rewritten. A wrapper contains
 // the email address of its recipient, so what staff copy from their mail must not reach patrons with it.
+// The same applies to the parameters that Safe Links adds to SharePoint links instead.
 package safelink
 
 import (
+	"cmp"
 	"fmt"
 	"net/url"
 	"regexp"
@@ -21,7 +23,7 @@ const maxNesting = 10
 var (
 	// wrapperPage matches the host and path of the wrappers of Outlook, its US government cloud, and Teams.
 	wrapperPage = regexp.MustCompile(`(?i)^[^/]+\.safelinks\.protection\.(?:outlook\.com|office365\.us)(?:/|$)` +
-		`|^statics\.teams\.cdn\.office\.net/evergreen-assets/safelinks/`)
+		`|^(?:statics\.teams\.cdn\.office\.net|teams\.public\.onecdn\.static\.microsoft)/evergreen-assets/safelinks/`)
 
 	// wrapperEnd matches a wrapper's last parameter and the character after it, or markup that ends any URL.
 	wrapperEnd = regexp.MustCompile("reserved=0[^&#]|&(?:lt|gt|quot|nbsp);|`")
@@ -30,9 +32,10 @@ var (
 )
 
 // Unwrap replaces the wrappers in plain text or Markdown with their targets. A target in brackets
-// appears only once if it repeats the word before it. A wrapper within another URL stays.
+// appears only once if it repeats the word before it. A wrapper within another URL stays. SharePoint links
+// lose their tracking parameters.
 func Unwrap(text string) string {
-	if !strings.Contains(strings.ToLower(text), "safelinks") {
+	if lower := strings.ToLower(text); !strings.Contains(lower, "safelinks") && !strings.Contains(lower, "sdata=") {
 		return text
 	}
 
@@ -47,8 +50,8 @@ func Unwrap(text string) string {
 		}
 
 		link := strings.TrimRight(text[start:offset], `*_~\`) // without the end of an emphasis
-		target := finalTarget(markdownEscapes.Replace(link))
-		if target == "" {
+		target := withoutTracking(cmp.Or(finalTarget(markdownEscapes.Replace(link)), link))
+		if target == link {
 			continue
 		}
 

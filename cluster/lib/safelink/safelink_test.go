@@ -68,12 +68,57 @@ func TestUnwrap(t *testing.T) {
 	}
 }
 
+func TestUnwrapSharePointLinks(t *testing.T) {
+	const (
+		file     = "https://uni-my.sharepoint.com/:w:/r/Shared%20Documents/a+b.docx"
+		tracking = "xsdata=MDV8MDJ8YW5hQHVuaS5leGFtcGxlfA%3d%3d&sdata=c2ln/mF0+XJl%3D"
+		link     = file + "?e=x%3a1&" + tracking
+		clean    = file + "?e=x%3a1"
+	)
+
+	for text, want := range map[string]string{
+		"See " + link + ".":                    "See " + clean + ".",
+		link + "&web=1&&b&a=%#page=2":          clean + "&web=1&&b&a=%#page=2",
+		file + "?" + tracking:                  file,
+		file + "?" + tracking + "#top":         file + "#top",
+		file + "?" + tracking + "&e=1":         file + "?e=1",
+		strings.ToUpper(link):                  strings.ToUpper(clean),
+		safeLink(link):                         clean,
+		"Guide<" + link + ">":                  "Guide<" + clean + ">",
+		clean + " <" + link + ">":              clean,
+		"[" + link + "](" + link + ")":         "[" + clean + "](" + clean + ")",
+		"**" + link + "** |" + link + "|next|": "**" + clean + "** |" + clean + "|next|",
+		link + "请":                             clean + "请",
+
+		strings.ReplaceAll(link+"&web=1", "&", "&amp;"): clean + "&amp;web=1",
+		strings.ReplaceAll(link+"&web=1", "&", `\&`):    clean + `\&web=1`,
+	} {
+		if got := safelink.Unwrap(text); got != want {
+			t.Errorf("%s: got %q, want %q", text, got, want)
+		}
+	}
+
+	for _, text := range []string{
+		clean, file + "?", clean + "&newsdata=1&x=sdata=2", clean + "#a&sdata=1", file + "&sdata=1",
+		strings.Replace(link, "sharepoint.com", "sharepoint.com.other.example", 1),
+		strings.Replace(link, "sharepoint.com", "sharepoint.com@other.example", 1),
+		strings.Replace(link, "uni-my.", "not", 1),
+		"https://proxy.example/login?url=" + link,
+		"https://teams.public.onecdn.static.microsoft/evergreen-assets/other?sdata=1&url=https%3A%2F%2Flib.example",
+	} {
+		if got := safelink.Unwrap(text); got != text {
+			t.Errorf("got %q, want %q unchanged", got, text)
+		}
+	}
+}
+
 func FuzzUnwrap(f *testing.F) {
+	f.Add("https://uni.sharepoint.com/a?xsdata=MDV8&amp;e=1&sdata=c2ln#top")
 	f.Add("See lib.example <" + safeLink("https://lib.example") + ">.")
 	f.Add("'https://lib.example/a' <https://lib.example/b>")
 	f.Fuzz(func(t *testing.T, text string) {
 		got := safelink.Unwrap(text)
-		hasWrapper := strings.Contains(strings.ToLower(text), "safelinks")
+		hasWrapper := strings.Contains(strings.ToLower(text), "safelinks") || strings.Contains(strings.ToLower(text), ".sharepoint.com")
 		if len(got) > 3*len(text) || (!hasWrapper && got != text) || strings.Count(got, "\n") != strings.Count(text, "\n") {
 			t.Errorf("got %q from %q", got, text)
 		}

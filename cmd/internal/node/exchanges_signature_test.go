@@ -57,6 +57,10 @@ func TestExchangeSafeLinks(t *testing.T) {
 	const (
 		booking = "https://lib.uni.example/book?who=ana%20lima&day=2"
 		wrapper = "safelinks"
+
+		sharedFile   = "https://uni-my.sharepoint.com/:b:/g/guides/EbX?e=a%3ab"
+		tracking     = "&xsdata=MDV8MDJ8YW5hQHVuaS5leGFtcGxlfA%3d%3d&sdata=c2lnbmF0dXJl"
+		teamsWrapper = "https://teams.public.onecdn.static.microsoft/evergreen-assets/safelinks/2/atp-safelinks.html?url="
 	)
 	link := safeLink(booking)
 	signed := email{
@@ -71,6 +75,16 @@ func TestExchangeSafeLinks(t *testing.T) {
 		}},
 		{"in plain text", nil, steps{
 			alone, answersEmailTo(ana, email{program: gmail, text: "See " + link + "."}), gets(jon, "See "+booking+".", without(wrapper)),
+		}},
+		{"to SharePoint", nil, steps{
+			alone, answersEmailTo(ana, email{text: "See " + sharedFile + tracking + "#page=2."}),
+			gets(jon, "See "+sharedFile+"#page=2.", without("sdata")),
+		}},
+		{"from Teams", nil, steps{
+			alone, answersEmailTo(ana, email{text: "See " + teamsWrapper + url.QueryEscape(booking)}), gets(jon, "See "+booking, without(wrapper)),
+		}},
+		{"to another site with sdata", nil, steps{
+			alone, answersEmailTo(ana, email{text: "See " + booking + tracking}), gets(jon, "See "+booking+tracking),
 		}},
 		heldBack("to the ticket", email{text: "See " + safeLink("https://desk.uni.example/tickets/1")}, "quoted text"),
 		{"from the patron", nil, steps{
