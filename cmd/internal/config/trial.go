@@ -24,6 +24,11 @@ var trialServices = []struct {
 		overrides: []string{"mail.imap=", "mail.imap_user=", "mail.imap_password_file="},
 	},
 	{
+		name:      "receiving email (mail.listen)",
+		isOn:      func(c *Config) bool { return c.Mail.Listen != "" },
+		overrides: []string{"mail.listen=", "mail.lmtp=false"},
+	},
+	{
 		name:      "alerts (alarm.targets)",
 		isOn:      func(c *Config) bool { return len(c.Alarm.Targets) > 0 },
 		overrides: []string{"alarm.targets="},

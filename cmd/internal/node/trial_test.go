@@ -3,6 +3,7 @@
 package node_test
 
 import (
+	"net/smtp"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -58,7 +59,8 @@ func TestTrialCloneNamesWhatIsOn(t *testing.T) {
 	}
 	for name, text := range map[string]string{"status": status.Summary, "banner": d.staffPage("/tickets", nil)} {
 		for want, present := range map[string]bool{
-			"mail.accounts": true, "mail.server": true, "alarm.targets": true, "backup.dir": false, trialPromise: false,
+			"mail.accounts": true, "mail.server": true, "mail.listen": true,
+			"alarm.targets": true, "backup.dir": false, trialPromise: false,
 		} {
 			if got := strings.Contains(text, want); got != present {
 				t.Errorf("%s: contains %q = %t, want %t", name, want, got, present)
@@ -70,6 +72,22 @@ func TestTrialCloneNamesWhatIsOn(t *testing.T) {
 	d.assertText(d.staffPage("/tickets", nil), "Trial copy", trialPromise)
 	if got := d.currentStatus().Summary; strings.Contains(got, "still") {
 		t.Errorf("status of a trial restore = %q, want nothing that is still on", got)
+	}
+}
+
+func TestOnlyTrialRestoreStopsListeningForEmail(t *testing.T) {
+	d := newAgingDesk(t)
+	d.setUpLibrary()
+	listener := d.cfg.Mail.Listen
+
+	for _, trial := range []bool{false, true} {
+		d.replaceWithRestore(trial)
+
+		message := "From: bea@patron.test\r\nSubject: Loans\r\n\r\nCan I renew " + d.newID() + "?\r\n"
+		err := smtp.SendMail(listener, nil, "bea@patron.test", []string{"help@desk.test"}, []byte(message))
+		if tickets := len(recordsOf[desk.Ticket](d)); (err != nil) != trial || tickets != 1 {
+			t.Errorf("trial = %t: got error %v and %d tickets, want only the first email to make a ticket", trial, err, tickets)
+		}
 	}
 }
 

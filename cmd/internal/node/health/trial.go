@@ -11,9 +11,10 @@ func (m *Monitor) TrialWarning() string {
 		return ""
 	}
 
-	// A reload does not turn these two on or off.
+	// A reload does not turn these on or off.
 	cfg := m.CurrentConfig()
 	cfg.Mail.Accounts = m.Config.Mail.Accounts
+	cfg.Mail.Listen = m.Config.Mail.Listen
 	cfg.XMPP.Component = m.Config.XMPP.Component
 
 	live := cfg.LiveServices()
