@@ -34,7 +34,7 @@ const (
 
 // linkRequest is a queued request to email a link to an account.
 type linkRequest struct {
-	name           string // normalised username; the account may not exist
+	typed          string // a username, a JID or an email address; no account need have it
 	bypassThrottle bool   // send a link that bypasses throttling, instead of a password reset
 }
 
@@ -87,8 +87,7 @@ func (p *Pages) RequestEmailLink(w http.ResponseWriter, r *http.Request, _ *sess
 		return web.Throttled(time.Minute, "Too many requests from your network. Please wait a minute, then try again.")
 	}
 
-	name, _ := p.Accounts.Normalise(form.Line(r.PostFormValue("username")))
-	req := linkRequest{name, r.URL.Query().Has("wait")}
+	req := linkRequest{form.Line(r.PostFormValue("username")), r.URL.Query().Has("wait")}
 	to := "/forgot?asked"
 	if req.bypassThrottle {
 		to += "&wait"
@@ -106,26 +105,52 @@ func (p *Pages) RequestEmailLink(w http.ResponseWriter, r *http.Request, _ *sess
 // page explains what to do if no email arrives.
 func (p *Pages) SendQueuedLinks(ctx context.Context) {
 	for range len(p.linkRequests) {
-		p.reportSignInMail(ctx, p.mailLink(ctx, <-p.linkRequests))
+		req := <-p.linkRequests
+		accounts, err := p.accountsFor(ctx, req.typed)
+		if err != nil {
+			p.reportSignInMail(ctx, err)
+		}
+
+		for _, account := range accounts {
+			p.reportSignInMail(ctx, p.mailLink(ctx, account, req.bypassThrottle))
+		}
 	}
 }
 
-func (p *Pages) mailLink(ctx context.Context, req linkRequest) error {
+// accountsFor returns the account with a username or JID or, if there is none, all those that have the
+// text as their email address.
+func (p *Pages) accountsFor(ctx context.Context, typed string) ([]string, error) {
+	name, _ := p.Accounts.Normalise(typed)
+	return desk.Get(ctx, p.Store, p.Node(), func(rd desk.Reader) (accounts []string) {
+		if _, err := rd.StaffMember(name); err == nil {
+			return []string{name}
+		}
+
+		for _, member := range rd.StaffList() {
+			if desk.SameAddress(member.Email, typed) {
+				accounts = append(accounts, member.Account)
+			}
+		}
+		return accounts
+	})
+}
+
+func (p *Pages) mailLink(ctx context.Context, account string, bypassThrottle bool) error {
 	// If email cannot be sent, a new link would only invalidate one that an admin passed on by
 	// hand.
 	if mailStatus, err := p.CheckMail(ctx); err != nil || mailStatus.None {
 		return cmp.Or(err, errNothingToSend)
 	}
-	if req.bypassThrottle {
-		return p.mailBypassLink(ctx, req.name)
+	if bypassThrottle {
+		return p.mailBypassLink(ctx, account)
 	}
 
-	kind, err := p.linkKindFor(ctx, req.name)
+	kind, err := p.linkKindFor(ctx, account)
 	if err != nil || kind == "" {
 		return cmp.Or(err, errNothingToSend)
 	}
 
-	_, err = p.AdminManager(p.Node()).Invite(ctx, req.name, kind, true)
+	_, err = p.AdminManager(p.Node()).Invite(ctx, account, kind, true)
 	return err
 }
 
