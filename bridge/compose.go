@@ -102,6 +102,9 @@ func (b *Bridge) composeThread(ctx context.Context, t *thread) (err error) {
 
 	d := b.draft(t, x)
 	d.Files = append(d.Files, copied...)
+	if err := stripLocations(d.Files); err != nil {
+		return err
+	}
 
 	body, err := mail.Compose(d)
 	if err == nil && len(body) > desk.MaxMail && len(d.Files) == 0 {
