@@ -22,7 +22,7 @@ func (d ConfirmationReasons) Question() string {
 		parts = append(parts, "is “"+d.Passage+"” for a colleague?")
 	}
 	if d.File != "" {
-		parts = append(parts, "your reply says “"+d.File+"”, but it has no file.")
+		parts = append(parts, "your message says “"+d.File+"”, but it has no file.")
 	}
 
 	switch {

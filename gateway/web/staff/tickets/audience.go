@@ -5,6 +5,7 @@ package tickets
 import (
 	"cmp"
 	"net/http"
+	"slices"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
@@ -36,4 +37,22 @@ func (p *Pages) checkAudience(r *http.Request, who *session.Identity, ticket uin
 		})
 		return audienceCheck{ConfirmationReasons: doubts, Confirmed: r.PostFormValue(audience.Field) == "1"}
 	})
+}
+
+// checkForwardFiles looks for a forgotten file in a posted forward of a ticket.
+func (p *Pages) checkForwardFiles(r *http.Request, who *session.Identity, ticket uint64, f desk.ForwardDraft) (audienceCheck, error) {
+	announcement := audience.AnnouncedFile(f.Text)
+	if announcement == "" || len(f.Files) > 0 {
+		return audienceCheck{}, nil
+	}
+
+	check := audienceCheck{Confirmed: r.PostFormValue(audience.Field) == "1"}
+	_, err := p.ops(r, who).Get(r.Context(), ticket, func(rd desk.Reader, t *desk.Ticket) error {
+		isIncludedFile := func(item desk.ForwardItem) bool { return item.Kind == desk.ItemFile && slices.Contains(f.Include, item.ID) }
+		if !slices.ContainsFunc(rd.ForwardItems(t), isIncludedFile) {
+			check.File = announcement
+		}
+		return nil
+	})
+	return check, err
 }

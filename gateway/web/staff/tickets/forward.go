@@ -84,7 +84,17 @@ func (p *Pages) Forward(w http.ResponseWriter, r *http.Request, who *session.Ide
 		return p.showTicket(w, r, who, n, typed)
 	}
 
-	_, err := p.ops(r, who).Forward(r.Context(), ticketops.Forward{
+	var err error
+	typed.Audience, err = p.checkForwardFiles(r, who, n, f.ForwardDraft)
+	if err != nil {
+		return err
+	}
+	if typed.Audience.mustAsk() {
+		typed.ValidationError = form.Invalid("Not forwarded yet: "+typed.Audience.Question(), "")
+		return p.showTicket(w, r, who, n, typed)
+	}
+
+	_, err = p.ops(r, who).Forward(r.Context(), ticketops.Forward{
 		Ticket:    n,
 		To:        slices.Concat(ticketops.SplitAddresses(f.To), ticketops.SplitAddresses(f.Cc)),
 		Subject:   f.Subject,
