@@ -46,7 +46,8 @@ type exchangeDesk struct {
 // deliveredEmail is one recipient's copy of an email from the desk.
 type deliveredEmail struct {
 	*mail.Message
-	to string
+	to  string
+	raw string
 }
 
 func (m deliveredEmail) String() string { return "To " + m.to + ":\n" + m.content() + "\n" }
@@ -212,7 +213,7 @@ func (s *recordingSession) Data(r io.Reader) error {
 	s.desk.mu.Lock()
 	defer s.desk.mu.Unlock()
 	for _, to := range s.to {
-		s.desk.outgoing = append(s.desk.outgoing, deliveredEmail{mail.Parse(s.desk.t.Context(), bytes.NewReader(raw)), to})
+		s.desk.outgoing = append(s.desk.outgoing, deliveredEmail{mail.Parse(s.desk.t.Context(), bytes.NewReader(raw)), to, string(raw)})
 	}
 	return err
 }

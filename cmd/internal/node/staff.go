@@ -98,6 +98,7 @@ func (n *Node) newPages(accounts *auth.Service) (*staff.Pages, error) {
 	deps.Tickets.MailStalled = n.mail.IsMailStalled
 	deps.Tickets.MailFailing = n.monitor.MailFailing
 	deps.Admin.PictureClient = n.pictureClient()
+	deps.Tickets.OwnText = n.mail.OwnText
 	deps.Tickets.MailHTML = mailadapter.HTMLPart
 	if n.isDemo() && n.mail.Captured() {
 		deps.Tickets.Replier = n.mail

@@ -18,7 +18,8 @@ func usableInReply(t *desk.Ticket, e *desk.TicketEntry) bool {
 	return t.Parent != 0 && !t.Masked() && e.Kind == desk.EntryMailIn && e.Held == desk.NotHeld
 }
 
-// useInReply copies a team's answer and its files into the user's draft for the patron.
+// useInReply copies a team's answer and its files into the user's draft for the patron. It leaves out what
+// the team has quoted, because the forward was not written for the patron.
 func (p *Pages) useInReply(w http.ResponseWriter, r *http.Request, who *session.Identity, ref desk.EntryRef) error {
 	ops := p.ops(r, who)
 	var e *desk.TicketEntry
@@ -33,8 +34,18 @@ func (p *Pages) useInReply(w http.ResponseWriter, r *http.Request, who *session.
 		return err
 	}
 
-	if e.Text != "" {
-		if err := ops.AddToDraft(r.Context(), "", forward.Parent, e.Text); err != nil {
+	text := e.Text
+	if p.deps.OwnText != nil {
+		if text, err = p.deps.OwnText(r.Context(), e); err != nil {
+			return err
+		}
+	}
+	if text == "" && len(e.Files) == 0 {
+		return p.RedirectWithError(w, r, returnURL(r, forward.Parent), "Nothing to copy: the team added no text or file of its own.")
+	}
+
+	if text != "" {
+		if err := ops.AddToDraft(r.Context(), "", forward.Parent, text); err != nil {
 			return p.finish(w, r, forward.Parent, "", err)
 		}
 	}

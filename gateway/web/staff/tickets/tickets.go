@@ -35,6 +35,9 @@ type Deps struct {
 	// image to its URL.
 	MailHTML func(ctx context.Context, raw []byte, picture func(name string) string) template.HTML
 
+	// OwnText returns the text of an incoming email without what it quotes from its ticket.
+	OwnText func(ctx context.Context, e *desk.TicketEntry) (string, error)
+
 	// EmailLibrary sends an email to the node's own SMTP listener. It is set in the demo only.
 	EmailLibrary func(ctx context.Context, email DemoEmail) error
 	// TextLibrary files a text from a phone number. It is set in the demo only.
