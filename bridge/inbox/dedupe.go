@@ -23,7 +23,7 @@ func dedupe(group string, m *mail.Message, s *spool) string { return dedupeKeys(
 func dedupeKeys(group string, m *mail.Message, s *spool) []string {
 	id := strings.TrimSpace(m.MessageID)
 	date := strings.TrimSpace(m.Header.Raw("Date"))
-	parts := []string{group, id, hex.EncodeToString(s.bodyHash[:]), strings.ToLower(m.FromAddress().Addr), date}
+	parts := []string{group, id, hex.EncodeToString(s.bodyHash[:]), strings.ToLower(m.HeaderOnlyFrom().Addr), date}
 	if id != "" || date != "" {
 		return []string{hashParts(parts)}
 	}

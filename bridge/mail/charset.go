@@ -15,6 +15,7 @@ import (
 	"golang.org/x/text/encoding/japanese"
 	"golang.org/x/text/encoding/korean"
 	"golang.org/x/text/encoding/simplifiedchinese"
+	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/encoding/unicode/utf32"
 
 	"refdesk/cluster/lib/unlabelled"
@@ -23,24 +24,40 @@ import (
 // decodeCharset converts b to UTF-8. assumed reports that the label is missing, unknown or wrong and
 // that b is not UTF-8 either, so characters may be wrong.
 func decodeCharset(b []byte, label string) (text string, assumed bool) {
-	text, assumed = decodeLabelled(b, strings.ToLower(strings.Trim(strings.TrimSpace(label), `"'`)))
+	text, assumed = decodeLabelled(b, normaliseLabel(label))
 	return clean(text), assumed
 }
 
+func normaliseLabel(label string) string {
+	return strings.ToLower(strings.Trim(strings.TrimSpace(label), `"'`))
+}
+
+func isUTF8Label(label string) bool { return label == "utf-8" || label == "utf8" }
+
+// isASCIILabel reports whether a label says nothing about the bytes beyond ASCII.
+func isASCIILabel(label string) bool {
+	return slices.Contains([]string{"", "us-ascii", "ascii", "unknown-8bit", "x-unknown", "8bit", "binary", "default"}, label)
+}
+
+// shiftOut starts the non-ASCII text of ISO-2022-KR (RFC 1557) and ISO-2022-CN (RFC 1922). x/text reads
+// neither, and both pass for ASCII.
+const shiftOut = 0x0e
+
 // decodeLabelled decodes b with the labelled charset, unless the bytes contradict it.
 func decodeLabelled(b []byte, label string) (text string, assumed bool) {
-	switch label {
-	case "utf-8", "utf8":
+	switch {
+	case isUTF8Label(label):
 		return unlabelled.DecodeUTF8(b)
-	case "", "us-ascii", "ascii", "unknown-8bit", "x-unknown", "8bit", "binary", "default":
+	case isASCIILabel(label):
 		return unlabelled.Decode(b)
-	case "utf-7", "unicode-1-1-utf-7":
+	case label == "utf-7", label == "unicode-1-1-utf-7":
 		return decodeUTF7(b), !utf8.Valid(b)
 	}
 
 	e := lookupEncoding(label)
 	if e == nil {
-		return unlabelled.Decode(b)
+		text, assumed = unlabelled.Decode(b)
+		return text, assumed || strings.ContainsRune(text, shiftOut)
 	}
 
 	text, bad := decodeWith(e, b)
@@ -81,7 +98,13 @@ func lookupEncoding(label string) encoding.Encoding {
 	}
 
 	if e, err := htmlindex.Get(label); err == nil {
-		if name, _ := htmlindex.Name(e); name != "replacement" {
+		switch name, _ := htmlindex.Name(e); name {
+		case "utf-16le": // also "utf-16"; htmlindex leaves the byte order mark to its caller
+			return unicode.UTF16(unicode.LittleEndian, unicode.UseBOM)
+		case "utf-16be":
+			return unicode.UTF16(unicode.BigEndian, unicode.UseBOM)
+		case "replacement":
+		default:
 			return e
 		}
 	}
@@ -116,8 +139,8 @@ func toUTF8(s string) string {
 // CharsetAssumed reports whether characters may be wrong in the text, subject or sender of the message
 // or of one that it forwards.
 func (m *Message) CharsetAssumed() bool {
-	_, inSubject := decodeField(m.Header.Raw("Subject"))
-	_, inSender := decodeField(m.Header.Raw("From"))
+	_, inSubject := m.fieldText("Subject")
+	_, inSender := m.fieldText("From")
 	return m.charsetAssumed || inSubject || inSender || slices.ContainsFunc(m.Forwarded, (*Message).CharsetAssumed)
 }
 

@@ -54,6 +54,12 @@ func TestCharsets(t *testing.T) {
 		{"ISO-2022-JP, no label", "", encode(japanese.ISO2022JP, japaneseText), japaneseText, false},
 		{"GB 2312 means GB 18030", "gb2312", encode(simplifiedchinese.GB18030, "请问这本书可以续借吗？€"), "请问这本书可以续借吗？€", false},
 		{"Korean, old label", "ks_c_5601-1987", encode(korean.EUCKR, "이 책을 연장할 수 있나요?"), "이 책을 연장할 수 있나요?", false},
+		{"UTF-16, big-endian mark", "utf-16", "\xfe\xff\x00Z\x00o\x00\xeb", "Zoë", false},
+		{"UTF-16, little-endian mark", "utf-16", "\xff\xfeZ\x00o\x00\xeb\x00", "Zoë", false},
+		{"UTF-16, no mark", "utf-16", "Z\x00o\x00\xeb\x00", "Zoë", false},
+		{"UTF-16BE, no mark", "utf-16be", "\x00Z\x00o\x00\xeb", "Zoë", false},
+		{"ISO-2022-KR cannot be read", "iso-2022-kr", "\x1b$)C\x0e>H3g\x0f", "$)C>H3g", true},
+		{"ISO-2022-KR, only ASCII", "iso-2022-kr", "plain", "plain", false},
 		{"UTF-7", "utf-7", "Hi +AOQ-+- x", "Hi ä+ x", false},
 		{"a made-up label", "x-wonderful", "plain", "plain", false},
 		{"a made-up label, accents", "x-wonderful", "caf\xe9", "café", true},
@@ -99,6 +105,68 @@ func TestCharsetAssumed(t *testing.T) {
 	} {
 		if got := Parse(t.Context(), strings.NewReader(raw)).CharsetAssumed(); got != want {
 			t.Errorf("%q: got %t, want %t", raw, got, want)
+		}
+	}
+}
+
+func TestRawHeadersUseTheDeclaredCharset(t *testing.T) {
+	const (
+		latin2 = "Content-Type: text/plain; charset=iso-8859-2\n\nHi\n"
+		polish = "\xa3\xf3d\xbc"
+		wrong  = "£ód¼"
+	)
+
+	for name, tc := range map[string]struct {
+		raw, text, want string
+		assumed         bool
+	}{
+		"declared":         {polish, latin2, "Łódź", false},
+		"Latin-1":          {"Zo\xeb", "Content-Type: text/plain; charset=ISO-8859-1\n\nHi\n", "Zoë", false},
+		"in HTML":          {polish, "Content-Type: text/html\n\n<meta charset=iso-8859-2>Hi\n", "Łódź", false},
+		"after a banner":   {polish, "Content-Type: text/plain; charset=us-ascii\n\nCaution\n--b\n" + latin2, "Łódź", false},
+		"before a footer":  {polish, latin2 + "--b\nContent-Type: text/plain; charset=utf-8\n\nThe list\n", "Łódź", false},
+		"backslash in it":  {"\x97\x5c\x92\xe8\x95\x5c", "Content-Type: text/plain; charset=shift_jis\n\nHi\n", "予定表", false},
+		"UTF-8 stays":      {"Łódź", latin2, "Łódź", false},
+		"encoded word":     {"=?iso-8859-1?q?Zo=EB?= " + polish, latin2, "Zoë Łódź", false},
+		"raw in a word":    {"=?iso-8859-1?q?\xa3?=", latin2, "£", false},
+		"none declared":    {polish, "\nHi\n", wrong, true},
+		"ASCII declared":   {polish, "Content-Type: text/plain; charset=us-ascii\n\nHi\n", wrong, true},
+		"UTF-8 declared":   {polish, "Content-Type: text/plain; charset=utf-8\n\nHi\n--b\n" + latin2, wrong, true},
+		"unknown declared": {polish, "Content-Type: text/plain; charset=x-wonderful\n\nHi\n", wrong, true},
+		"UTF-16 declared":  {polish, "Content-Type: text/plain; charset=utf-16\nContent-Transfer-Encoding: base64\n\n/v8ASA==\n", wrong, true},
+		"contradicted":     {"Zo\xeb", "Content-Type: text/plain; charset=iso-2022-jp\n\nHi\n", "Zoë", true},
+		"a file's charset": {polish, "\nHi\n--b\nContent-Disposition: attachment\n" + latin2, wrong, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			raw := strings.ReplaceAll("From: \"RAW\" <a@patron.test>\nReply-To: RAW <b@patron.test>\nSubject: RAW\n"+
+				"Content-Type: multipart/mixed; boundary=b\n\n--b\nContent-Type: application/pdf; name=\"RAW\"\n\nfile\n--b\n", "RAW", tc.raw)
+			m := Parse(t.Context(), strings.NewReader(raw+tc.text+"--b--\n"))
+
+			for _, got := range []string{m.Subject, m.FromAddress().Name, m.ReplyTo[0].Name, m.Attachments[0].Name} {
+				if got != tc.want {
+					t.Errorf("got %q, want %q", got, tc.want)
+				}
+			}
+			if got := m.CharsetAssumed(); got != tc.assumed {
+				t.Errorf("got CharsetAssumed %t, want %t", got, tc.assumed)
+			}
+		})
+	}
+}
+
+func TestDeclaredCharsetHasItsLimits(t *testing.T) {
+	m := Parse(t.Context(), strings.NewReader("From: \xa3@patron.test\nContent-Type: multipart/mixed; boundary=b\n\n"+
+		"--b\nContent-Type: text/plain; charset=iso-8859-2\n\nHi\n"+
+		"--b\nContent-Disposition: attachment; filename*=iso-8859-1''\xa3.pdf\n\nfile\n"+
+		"--b\nContent-Type: message/rfc822\n\nSubject: \xe4\xe0\nContent-Type: text/plain; charset=windows-1251\n\nHi\n--b--\n"))
+
+	for want, got := range map[string]string{
+		"£@patron.test": m.HeaderOnlyFrom().Addr,
+		"£.pdf":         m.Attachments[0].Name,
+		"да":            m.Forwarded[0].Subject,
+	} {
+		if got != want {
+			t.Errorf("got %q, want %q", got, want)
 		}
 	}
 }

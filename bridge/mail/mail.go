@@ -107,7 +107,8 @@ type Message struct {
 	returned Header // header of the original message in a bounce
 	root     media  // top-level Content-Type
 
-	charsetAssumed bool // for Text or HTML; see decodeCharset
+	headerCharset  string // the label for header fields that are not UTF-8; "" = none is declared
+	charsetAssumed bool   // for Text or HTML; see decodeCharset
 }
 
 func (m *Message) problem(p Problem) {

@@ -53,15 +53,13 @@ func (ps *parser) run(ctx context.Context, r io.Reader) {
 // parseFields populates the address, subject, date and ID fields from Header.
 func (m *Message) parseFields() {
 	h := m.Header
-	m.From = parseAddressList(h.All("From"))
-	if s := parseAddressList(h.All("Sender")); len(s) > 0 {
-		m.Sender = s[0]
-	}
+	m.parseAuthor()
+	m.ReplyTo = m.addresses("Reply-To")
+	m.To = m.addresses("To")
+	m.Cc = m.addresses("Cc")
 
-	m.ReplyTo = parseAddressList(h.All("Reply-To"))
-	m.To = parseAddressList(h.All("To"))
-	m.Cc = parseAddressList(h.All("Cc"))
-	m.Subject = clip(h.Text("Subject"), 1000)
+	subject, _ := m.fieldText("Subject")
+	m.Subject = clip(subject, 1000)
 	m.Date = parseDate(h.Raw("Date"))
 
 	if ids := messageIDs(h.All("Message-ID")); len(ids) > 0 {
@@ -72,6 +70,13 @@ func (m *Message) parseFields() {
 
 	m.InReplyTo = messageIDs(h.All("In-Reply-To"))
 	m.References = messageIDs(h.All("References"))
+}
+
+func (m *Message) parseAuthor() {
+	m.From = m.addresses("From")
+	if s := m.addresses("Sender"); len(s) > 0 {
+		m.Sender = s[0]
+	}
 }
 
 // FromAddress returns the first address in From, falling back to Sender.
@@ -90,6 +95,5 @@ func (m *Message) FromAddress() Address {
 
 // OriginalFrom returns the author as recorded by a mailing list that rewrote From.
 func (m *Message) OriginalFrom() []Address {
-	h := m.Header
-	return parseAddressList(slices.Concat(h.All("X-Original-From"), h.All("X-Original-Sender"), h.All("X-MailFrom")))
+	return slices.Concat(m.addresses("X-Original-From"), m.addresses("X-Original-Sender"), m.addresses("X-MailFrom"))
 }

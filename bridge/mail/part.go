@@ -36,6 +36,8 @@ type parser struct {
 	opened          int    // containers unpacked so far
 	nested          []Attachment
 	outlook         tnef
+	rawNames        []rawFileName
+	declared        string // see declareCharset
 
 	partHeaders int // bytes in the headers of all parts
 	innerText   int // bytes of text in attached messages

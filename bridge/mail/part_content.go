@@ -61,6 +61,8 @@ func (ps *parser) text(p partContext, ct media, encoding string, r io.Reader) {
 	if ct.value == "text/html" && label == "" {
 		label = metaCharset(raw)
 	}
+	ps.declareCharset(label)
+
 	text, assumed := decodeCharset(raw, label)
 	ps.m.charsetAssumed = ps.m.charsetAssumed || assumed
 	if ps.textSize+len(text) > 2*room || len(text) > room {
@@ -126,6 +128,11 @@ func (ps *parser) attachment(p partContext, h Header, ct, disposition media, nam
 		ps.m.Attachments = append(ps.m.Attachments, a)
 	}
 
+	raw := rawFileName{index: index, disposition: h.Raw("Content-Disposition"), content: h.Raw("Content-Type")}
+	if listed && !utf8.ValidString(raw.disposition+raw.content) {
+		ps.rawNames = append(ps.rawNames, raw)
+	}
+
 	switch {
 	case isMail(ct.value):
 		ps.m.keepReturned(seen.head)
@@ -185,6 +192,7 @@ func (ps *parser) finish() {
 	m.Text = strings.Join(texts, "\n\n")
 	m.HTML = strings.Join(html, "\n")
 	m.HTMLWhole = whole && len(html) > 0
+	ps.applyCharset()
 	ps.addNested()
 	ps.addDataPictures()
 
