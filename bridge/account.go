@@ -238,6 +238,8 @@ func (a *mailAccount) mailbox() inbox.IMAPConfig {
 func (a *mailAccount) inbox() *inbox.Inbox {
 	c := a.owner.b.inboxConfig
 	c.Learnt = func() mail.AuthTrust { return authTrust(a.testResult, a.Provider) }
+	c.Address = cmp.Or(a.Address, a.testResult.From)
+	c.Departments = a.Departments
 	if len(a.Departments) > 0 {
 		c.Department = a.Departments[0]
 	}

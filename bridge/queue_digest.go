@@ -83,7 +83,7 @@ func (b *Bridge) composeDigest(r desk.Reader, d desk.DueDigest) (x *desk.SendDig
 	var paragraphs []string
 	for _, t := range listed {
 		x.Tickets = append(x.Tickets, t.Number)
-		paragraphs = append(paragraphs, warnings[t.Number]+digestHeading(r, t)+"\n"+b.pageURL(fmt.Sprintf("/tickets/%d", t.Number)))
+		paragraphs = append(paragraphs, warnings[t.Number]+digestHeading(r, t)+"\n"+b.digestAction(r, t))
 	}
 	if len(listed) < len(d.Tickets) || d.Overflow {
 		paragraphs = append(paragraphs, "More tickets are waiting than this email lists:\n"+b.pageURL("/tickets"))
@@ -102,7 +102,7 @@ func (b *Bridge) composeDigest(r desk.Reader, d desk.DueDigest) (x *desk.SendDig
 		Subject:   warnings[listed[0].Number] + digestSubject(r, d),
 		Date:      x.Mail.Date.Std(),
 		MessageID: x.Mail.MessageID,
-		Text:      strings.Join(append(paragraphs, b.digestFooter(d.To)), "\n\n"),
+		Text:      strings.Join(append(paragraphs, b.digestFooter(d)), "\n\n"),
 		Purpose:   mail.Notification,
 		Instance:  b.instance,
 	})
@@ -110,7 +110,7 @@ func (b *Bridge) composeDigest(r desk.Reader, d desk.DueDigest) (x *desk.SendDig
 }
 
 // digestWarnings returns Config.TicketWarning by ticket number. A warning reveals something of the
-// patron's message, so it is left out wherever the subject is.
+// patron's message, so it is left out wherever the subject is, and for another department's ticket.
 func (b *Bridge) digestWarnings(r desk.Reader, d desk.DueDigest) map[uint64]string {
 	if b.cfg.TicketWarning == nil {
 		return nil
@@ -118,7 +118,7 @@ func (b *Bridge) digestWarnings(r desk.Reader, d desk.DueDigest) map[uint64]stri
 
 	warnings := map[uint64]string{}
 	for _, listed := range d.Tickets {
-		if t, err := r.Ticket(listed.Number); err == nil && listed.Subject != "" {
+		if t, err := r.Ticket(listed.Number); err == nil && listed.Subject != "" && !isElsewhere(listed) {
 			warnings[listed.Number] = b.cfg.TicketWarning(r, t)
 		}
 	}
@@ -135,13 +135,33 @@ func digestSubject(r desk.Reader, d desk.DueDigest) string {
 	return digestHeading(r, d.Tickets[0])
 }
 
+// isElsewhere reports whether t is another department's ticket, which the recipient may not be able to open.
+func isElsewhere(t desk.DigestTicket) bool { return t.Reason == desk.QueueElsewhere }
+
+func digestDepartment(r desk.Reader, id string) string {
+	if d, err := r.Department(id); err == nil {
+		return d.Name
+	}
+	return id
+}
+
+// digestAction returns the line below a ticket's heading.
+func (b *Bridge) digestAction(r desk.Reader, t desk.DigestTicket) string {
+	if isElsewhere(t) {
+		return "It made no ticket in " + digestDepartment(r, t.Department) + ". If you have something to add, contact " +
+			digestDepartment(r, t.Holder) + "."
+	}
+	return b.pageURL(fmt.Sprintf("/tickets/%d", t.Number))
+}
+
 func digestHeading(r desk.Reader, t desk.DigestTicket) string {
-	name := t.Department
-	if d, err := r.Department(t.Department); err == nil {
-		name = d.Name
+	var heading string
+	if name := digestDepartment(r, t.Department); isElsewhere(t) {
+		heading = fmt.Sprintf("An email to %s is in ticket %d of %s", name, t.Number, digestDepartment(r, t.Holder))
+	} else {
+		heading = fmt.Sprintf(digestHeadings[t.Reason], t.Number, name)
 	}
 
-	heading := fmt.Sprintf(digestHeadings[t.Reason], t.Number, name)
 	if t.Subject != "" {
 		heading += ": " + desk.CutBytes(t.Subject, maxListedSubject)
 	}
@@ -151,9 +171,13 @@ func digestHeading(r desk.Reader, t desk.DigestTicket) string {
 	return heading
 }
 
-func (b *Bridge) digestFooter(to desk.QueueRecipient) string {
-	const noReply = "Please answer in the ticket. A reply to this email does not reach the patron.\n"
-	if to.Team != "" {
+func (b *Bridge) digestFooter(d desk.DueDigest) string {
+	noReply := "A reply to this email does not reach the patron.\n"
+	if slices.ContainsFunc(d.Tickets, func(t desk.DigestTicket) bool { return !isElsewhere(t) }) {
+		noReply = "Please answer in the ticket. " + noReply
+	}
+
+	if d.To.Team != "" {
 		return noReply + "A lead can stop these emails in the department's settings."
 	}
 	return noReply + "You can stop these emails on your account page. " + b.pageURL("/devices#queues")

@@ -25,11 +25,16 @@ import (
 type Config struct {
 	Node   string
 	Domain string // of the desk's own addresses: DEPARTMENT@Domain and help@Domain
-	// Department receives all email. If empty, messages are routed by their recipients.
+	// Department is the group of all email, and receives what names none of Departments. If empty,
+	// messages are routed by their recipients at Domain.
 	Department string
-	Keys       mail.Keyring
-	Instance   string         // this desk's X-Refdesk-Instance value
-	Trust      mail.AuthTrust // which Authentication-Results to trust
+	// Departments are those that the mail account lists, and Address is the account's.
+	Departments []string
+	Address     string
+
+	Keys     mail.Keyring
+	Instance string         // this desk's X-Refdesk-Instance value
+	Trust    mail.AuthTrust // which Authentication-Results to trust
 	// Learnt, if not nil, returns the self-test's results, which are used if Trust is empty.
 	Learnt func() mail.AuthTrust
 	// DNS, if not nil, enables SPF, DKIM and DMARC checks of email that arrives directly from the
@@ -170,6 +175,11 @@ func (ib *Inbox) analyse(ctx context.Context, e Envelope, s *spool) (*ingest, er
 	if len(departments) == 0 {
 		return nil, errNoDepartment
 	}
+
+	shared, err := ib.sharedMailboxOf(ctx, e, departments)
+	if err != nil {
+		return nil, err
+	}
 	if e.Department == "" {
 		e.Department = departments.forMessage(m, ib.cfg.Domain)
 	}
@@ -177,7 +187,7 @@ func (ib *Inbox) analyse(ctx context.Context, e Envelope, s *spool) (*ingest, er
 	records := ib.newTokenRecords(ctx)
 	own.Keys = own.Keys.WithRecords(records)
 
-	x := ib.newIngest(ctx, e, m, s, own)
+	x := ib.newIngest(ctx, e, m, s, own, shared)
 	if err := ib.checkStaffReply(ctx, x, m, own); err != nil {
 		return nil, fmt.Errorf("check staff reply: %w", err)
 	}

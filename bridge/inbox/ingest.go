@@ -59,7 +59,7 @@ func (x *ingest) stripped() *desk.IngestMail {
 
 // newIngest builds the command for a message. It never fails: after a panic it returns the fields
 // set so far, with mail.ProblemCrash.
-func (ib *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *spool, own mail.OwnIdentity) (x *ingest) {
+func (ib *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *spool, own mail.OwnIdentity, shared sharedMailbox) (x *ingest) {
 	x = &ingest{IngestMail: desk.IngestMail{
 		Group: e.Department, Mailbox: e.Mailbox, UIDValidity: e.UIDValidity, UID: e.UID, Department: e.Department,
 		DedupeKey: dedupe(e.Department, m, s), Kind: desk.MailHuman, Auth: desk.AuthUnknown, Truncated: e.Cut,
@@ -115,6 +115,9 @@ func (ib *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *
 	}
 
 	x.Cc = ib.otherRecipients(m, own)
+	ib.route(x, m, shared)
+	x.MarkedAsSpam = m.MarkedAsSpam()
+
 	trust := ib.trust()
 	trust.Internal = trust.Microsoft && ib.trustsInternal(ctx)
 	x.Auth = mail.Authenticate(m, trust)

@@ -58,4 +58,13 @@ const (
 
 	// featureRedactInLinks also redacts a word where a link has it in encoded form.
 	featureRedactInLinks feature = level18
+
+	// featureStrictCopies compares the subject and the files of an email whose Message-ID is known.
+	featureStrictCopies feature = level18
+
+	// featureNotifyOtherDepartment notifies a department of an email that made no ticket there.
+	featureNotifyOtherDepartment feature = level18
+
+	// featureStaffForwardsNoFlood opens a ticket for each forward from staff, however many they send.
+	featureStaffForwardsNoFlood feature = level18
 )

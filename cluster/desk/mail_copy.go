@@ -12,16 +12,6 @@ import (
 // The same email can arrive more than once: through a list as well as directly, through a
 // forwarding rule, or at several of the library's addresses. All copies share one entry.
 
-// SentToOtherDepartment is the What of a system entry about an email that made no ticket in a department to
-// which it was sent. Its Text is that department's ID.
-const SentToOtherDepartment = "copy"
-
-// OtherDepartmentText describes a SentToOtherDepartment entry.
-func (r Reader) OtherDepartmentText(e *TicketEntry) string {
-	name := cmp.Or(loadOr(r.src, &Department{ID: e.Text}).Name, e.Text, "another department")
-	return "This email was also sent to " + name + ", but made no ticket there."
-}
-
 // duplicateWindow is the window in which an email with the same Message-ID and sender counts as a
 // duplicate.
 const duplicateWindow = 7 * 24 * time.Hour
@@ -41,7 +31,7 @@ func (s *state) firstCopy(x *IngestMail) *TicketEntry {
 			continue
 		}
 
-		if x.namesOtherPatron(e) {
+		if x.namesOtherPatron(e) || (s.has(featureStrictCopies) && !s.hasSameSubjectAndFiles(x, m, e)) {
 			continue
 		}
 
@@ -93,14 +83,19 @@ func (s *state) addCopy(x *IngestMail, e *TicketEntry) Result {
 		return result
 	}
 
-	cameHereBefore := get[mailID](s, mailIDKey(x.MessageID, x.Group)) != nil
+	known := get[mailID](s, mailIDKey(x.MessageID, x.Group))
+	cameHereBefore := known != nil
+	if cameHereBefore && s.has(featureStrictCopies) { // the record may be of another email with this Message-ID
+		cameHereBefore = known.Ticket == e.Ticket && known.Entry == e.N
+	}
 	elsewhere := !cameHereBefore && !s.isInDepartment(e.Ticket, x.Department)
 
 	s.rememberMail(x, e.Ticket, e.N)
 	s.upgradeFromCopy(x, own, e)
 	if elsewhere {
-		s.addSystemEntry(own, SentToOtherDepartment, x.Department, 0)
+		s.recordOtherDepartment(x, result, x.Department)
 	}
+	s.recordAddressees(x, result)
 	return result
 }
 

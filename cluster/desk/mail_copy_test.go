@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/desktest"
 )
 
 // TestCopiesAreOneTicket ingests two emails and checks whether they count as one question.
@@ -153,4 +154,52 @@ func TestCopyOfHeldMailInAFullTicket(t *testing.T) {
 			t.Errorf("the mail is held as %q", e.Held)
 		}
 	})
+}
+
+// Nodes of the previous release would not compare subjects, or name the addressees.
+func TestCopiesAtThePreviousLevel(t *testing.T) {
+	for level, want := range map[uint64]string{desk.Floor: "1 1", desk.Level: "2 2"} {
+		s := newStoreAtLevel(t, level)
+		var last desk.Result
+		for _, subject := range []string{"Scan 1", "Scan 2"} {
+			last = s.do(node, &desk.IngestMail{
+				Group: "reference", Department: "reference", Addressees: []string{"digital"}, DedupeKey: subject, MessageID: "<a@x>",
+				From: "bea@patron.test", Subject: subject, Text: "Attached", Kind: desk.MailHuman, Auth: desk.AuthPass, Silent: true,
+			})
+		}
+
+		s.view(node, func(r desk.Reader) {
+			if got := fmt.Sprint(last.Ticket, must1(r.Ticket(last.Ticket)).Entries); got != want {
+				t.Errorf("level %d: got ticket and entries %s, want %s", level, got, want)
+			}
+		})
+	}
+}
+
+// BenchmarkMailToOtherDepartment ingests a question and its tagged copy, with a short and a long subject.
+func BenchmarkMailToOtherDepartment(b *testing.B) {
+	for _, tags := range []int{1, 150} {
+		b.Run(fmt.Sprint(tags, " tags"), func(b *testing.B) {
+			s := desktest.NewCurrentStore()
+			if err := s.Library(); err != nil {
+				b.Fatal(err)
+			}
+
+			n := 0
+			subject := strings.Repeat("Re: ", tags) + "Maps"
+			for b.Loop() {
+				n++
+				for _, department := range []string{"reference", "digital"} {
+					_, err := s.Do(b.Context(), desk.Request{Actor: node, Command: &desk.IngestMail{
+						Group: department, Department: department, DedupeKey: fmt.Sprint(n), MessageID: fmt.Sprintf("<%d@x>", n),
+						From: fmt.Sprintf("p%d@patron.test", n), Subject: "[" + department + "] " + subject, Text: "Hi",
+						Kind: desk.MailHuman, Auth: desk.AuthPass, Silent: true,
+					}})
+					if err != nil {
+						b.Fatal(err)
+					}
+				}
+			}
+		})
+	}
 }

@@ -92,7 +92,7 @@ type IngestMail struct {
 	Mailbox     string
 	UIDValidity uint64
 	UID         uint64
-	DedupeKey   string // hex SHA-256 of Group, Message-ID, body, From and Date
+	DedupeKey   string // hex SHA-256 of Group and of what does not change in transit
 	Department  string
 	From        string
 	FromName    string
@@ -133,6 +133,10 @@ type IngestMail struct {
 	Date Time `since:"11"` // from the Date header; 0 = unknown
 
 	CharsetAssumed bool `since:"17"` // its charset label was missing or wrong, so characters may be wrong
+
+	// Addressees lists the departments that its recipients name, among those that share its mailbox.
+	Addressees   []string `since:"18"`
+	MarkedAsSpam bool     `since:"18"` // by the mail server's filter
 }
 
 // The bounds of an IngestMail; together they keep it within MaxLargeCommand.
@@ -141,6 +145,7 @@ const (
 	maxCandidates = 24
 	maxFiles      = 60
 	maxReports    = 20
+	maxAddressees = 20
 )
 
 // ProblemRecipients in [TicketEntry.Problems] means that some To or Cc addresses exceeded MaxCc.
@@ -187,6 +192,7 @@ func (x *IngestMail) Sanitize() {
 	}
 
 	x.Candidates = firstN(slices.DeleteFunc(slices.Clone(x.Candidates), MailCandidate.malformed), maxCandidates)
+	x.Addressees = firstN(x.Addressees, maxAddressees)
 	x.Reports = firstN(slices.Clone(x.Reports), maxReports)
 	for i := range x.Reports {
 		x.Reports[i].Address = validEmailOrEmpty(x.Reports[i].Address)
@@ -230,7 +236,8 @@ func (x *IngestMail) check() error {
 		return refuseField(Invalid, "verdict")
 	case !slices.Equal(x.Others, tidyOthers(x.Others)):
 		return refuseField(Invalid, "others")
-	case len(x.Cc) > MaxCc || len(x.Candidates) > maxCandidates || len(x.Files) > maxFiles || len(x.Reports) > maxReports:
+	case len(x.Cc) > MaxCc || len(x.Candidates) > maxCandidates || len(x.Files) > maxFiles || len(x.Reports) > maxReports,
+		len(x.Addressees) > maxAddressees:
 		return refuseField(Invalid, FieldSize)
 	}
 

@@ -9,7 +9,7 @@ import (
 )
 
 // A patron's reply or forward joins its ticket, whichever department it is addressed to. That
-// department sees nothing of it, so the ticket gets a SentToOtherDepartment entry.
+// department gets no ticket, so the ticket gets a SentToOtherDepartment entry.
 
 // sentElsewhere reports whether a patron has forwarded one of t's emails to another department, or has
 // readdressed a reply to one.

@@ -37,7 +37,11 @@ func (s *state) receiveMail(x *IngestMail) Result {
 				s.notifyOfHeldMail(x, result.Ticket)
 			}
 			if elsewhere && result.Value != ResultNote {
-				result.Seq = s.addSystemEntry(s.loadTicket(result.Ticket), SentToOtherDepartment, x.Department, 0).Seq
+				s.recordOtherDepartment(x, result, x.Department)
+				result.Seq = s.meta.Seq
+			}
+			if x.Kind == MailHuman {
+				s.recordAddressees(x, result)
 			}
 			return result
 		}
@@ -51,7 +55,9 @@ func (s *state) receiveMail(x *IngestMail) Result {
 		return s.addCopy(x, first)
 	}
 
-	return s.openFromMail(x, m, flood, noLoop)
+	result := s.openFromMail(x, m, flood, noLoop)
+	s.recordAddressees(x, result)
+	return result
 }
 
 // mayCollect reports whether an email to a department may be filed in an existing ticket, as a copy, as
@@ -184,7 +190,8 @@ func (s *state) openFromMail(x *IngestMail, m ticketMatch, flood, noLoop bool) R
 		return s.addMailEntry(x, t, e, ResultSpam)
 	}
 
-	if flood {
+	collect := flood && !s.isStaffForward(x)
+	if collect {
 		if t := s.floodTicket(x.From); t != nil && s.mayCollect(t.Number, x.Department) {
 			return s.addMailEntry(x, t, e, ResultEntry)
 		}
@@ -197,7 +204,7 @@ func (s *state) openFromMail(x *IngestMail, m ticketMatch, flood, noLoop bool) R
 		Origin: s.repliedTicket(x, m),
 	})
 
-	if flood {
+	if collect {
 		s.setFloodTicket(x.From, t.Number)
 	}
 	if e.Held == NotHeld {
@@ -216,6 +223,13 @@ func (s *state) openFromMail(x *IngestMail, m ticketMatch, flood, noLoop bool) R
 
 	result.Seq = s.meta.Seq // the acknowledgement's, if there is one
 	return result
+}
+
+// isStaffForward reports whether a member of staff has forwarded x. Each such email may be another patron's
+// question. Authentication need not pass, because email within a Microsoft 365 tenant has no result.
+func (s *state) isStaffForward(x *IngestMail) bool {
+	forwarded := x.Kind == MailHuman && x.PassedOn && authorAddress(x.From, x.Others) != ""
+	return s.has(featureStaffForwardsNoFlood) && forwarded && !x.Auth.suspect() && s.staffWithAddress(x.From) != ""
 }
 
 // endedLongAgo reports whether a ticket was closed so long ago that new mail opens another one.

@@ -18,8 +18,9 @@ const (
 	QueueReopened   QueueReason = "reopened"
 	QueueUnassigned QueueReason = "unassigned"
 	QueueOverdue    QueueReason = "overdue"
-	QueueAssigned   QueueReason = "assigned" // on arrival, for example by an OptionRoute
-	QueueWaiting    QueueReason = "waiting"  // see recomposeDigest
+	QueueAssigned   QueueReason = "assigned"  // on arrival, for example by an OptionRoute
+	QueueWaiting    QueueReason = "waiting"   // see recomposeDigest
+	QueueElsewhere  QueueReason = "elsewhere" // an email to the queue's department is in another's ticket
 
 	// Reasons that concern the recipient's own ticket, like QueueAssigned.
 	QueueOwnAssigned QueueReason = "assigned to you"

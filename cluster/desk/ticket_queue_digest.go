@@ -28,6 +28,10 @@ type digestItem struct {
 	Ticket  uint64
 	Reason  QueueReason
 	Version uint64
+
+	// For QueueElsewhere: the department that the email was sent to, and the email's entry if it is known.
+	Asked string `departure:"history" since:"18"`
+	Entry uint64 `since:"18"`
 }
 
 func (d *queueDigest) table() Table { return "queue-digest" }
@@ -74,11 +78,32 @@ func (s *state) recomposeDigest(m *MailOut) {
 				s.addToDigest(to, t, reason)
 			}
 		}
+		if s.has(featureNotifyOtherDepartment) {
+			s.recomposeElsewhere(m, t)
+		}
+	}
+}
+
+// recomposeElsewhere is recomposeDigest for the other departments that t's emails were sent to.
+func (s *state) recomposeElsewhere(m *MailOut, t *Ticket) {
+	for _, department := range s.otherDepartmentsSince(t, 0) {
+		asked := intakeDepartment(s.tx, department)
+		for _, to := range queueRecipients(s.tx, asked) {
+			if slices.Contains(m.To, to.address(s.tx)) {
+				s.addItemToDigest(to, t, digestItem{Reason: QueueElsewhere, Asked: asked})
+			}
+		}
 	}
 }
 
 func (s *state) addToDigest(to QueueRecipient, t *Ticket, reason QueueReason) {
-	if !to.needsNotice(s.tx, t, reason) {
+	s.addItemToDigest(to, t, digestItem{Reason: reason})
+}
+
+// addItemToDigest replaces any earlier item about t. A QueueElsewhere item is kept beside another one,
+// because it still applies when the ticket has left its queue.
+func (s *state) addItemToDigest(to QueueRecipient, t *Ticket, item digestItem) {
+	if !item.applies(s.tx, to, t) {
 		return
 	}
 
@@ -88,13 +113,26 @@ func (s *state) addToDigest(to QueueRecipient, t *Ticket, reason QueueReason) {
 	}
 
 	d.Version++
-	d.Items = slices.DeleteFunc(d.Items, func(i digestItem) bool { return i.Ticket == t.Number })
-	d.Items = append(d.Items, digestItem{Ticket: t.Number, Reason: reason, Version: d.Version})
+	item.Ticket = t.Number
+	item.Version = d.Version
+
+	d.Items = slices.DeleteFunc(d.Items, func(i digestItem) bool { return i.Ticket == t.Number && i.isElsewhere() == item.isElsewhere() })
+	d.Items = append(d.Items, item)
 	if len(d.Items) > maxDigestItems {
 		d.Items = d.Items[1:]
 		d.Overflow = true
 	}
 	put(s, d)
+}
+
+func (i digestItem) isElsewhere() bool { return i.Reason == QueueElsewhere }
+
+// applies reports whether a recipient is to be told of the item now. t is its ticket, and may be nil.
+func (i digestItem) applies(src ReadTx, to QueueRecipient, t *Ticket) bool {
+	if i.isElsewhere() {
+		return to.needsElsewhereNotice(src, t, i.Asked)
+	}
+	return to.needsNotice(src, t, i.Reason)
 }
 
 // needsNotice reports whether a notification about t, which may be nil, applies now.
@@ -123,13 +161,20 @@ type DigestTicket struct {
 	Department string
 	Reason     QueueReason
 	Subject    string // "" for a team address, for the ticket of an urgent chat, and if SubjectMayRepeat
+	Holder     string // for QueueElsewhere: the department that has the ticket, which the recipient may not read
 }
 
 func (d *queueDigest) content(src ReadTx) DueDigest {
 	due := DueDigest{To: d.To, Address: d.To.address(src), Version: d.Version, Overflow: d.Overflow}
+	var elsewhere []DigestTicket
+	inOwnQueue := map[uint64]bool{}
 	for _, item := range d.Items {
 		t := load[Ticket](src, ticketKey(item.Ticket))
-		if !d.To.needsNotice(src, t, item.Reason) {
+		if !item.applies(src, d.To, t) {
+			continue
+		}
+		if item.isElsewhere() {
+			elsewhere = append(elsewhere, d.To.elsewhereListing(src, t, item))
 			continue
 		}
 
@@ -138,7 +183,11 @@ func (d *queueDigest) content(src ReadTx) DueDigest {
 			listed.Subject = t.Subject
 		}
 		due.Tickets = append(due.Tickets, listed)
+		inOwnQueue[t.Number] = true
 	}
+
+	elsewhere = slices.DeleteFunc(elsewhere, func(t DigestTicket) bool { return inOwnQueue[t.Number] })
+	due.Tickets = append(due.Tickets, elsewhere...)
 	return due
 }
 

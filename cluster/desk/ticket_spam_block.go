@@ -147,15 +147,8 @@ func libraryHasAnswered(src ReadTx, address, department string) bool {
 // spam.
 func (s *state) spamTicket(x *IngestMail) *Ticket {
 	department := intakeDepartment(s.tx, x.Department)
-	id := authorAddress(x.From, x.Others)
-	m := findBlock(s.tx, id, department, false)
-	if m == nil || x.PassedOn || s.isSpamElsewhere(m.Ticket, department) {
-		return nil
-	}
-
-	// Forged spam must not block the address's real owner.
-	fromRealOwner := !m.Checked && x.Auth == AuthPass && id == lower(x.From)
-	if fromRealOwner || s.staffWithAddress(x.From) != "" {
+	m := s.blockOf(x, department)
+	if m == nil {
 		return nil
 	}
 
@@ -179,6 +172,22 @@ func (s *state) spamTicket(x *IngestMail) *Ticket {
 	m.Last = s.now
 	put(s, m)
 	return t
+}
+
+// blockOf returns a department's block that applies to an email, or nil.
+func (s *state) blockOf(x *IngestMail, department string) *spammer {
+	id := authorAddress(x.From, x.Others)
+	m := findBlock(s.tx, id, department, false)
+	if m == nil || x.PassedOn || s.isSpamElsewhere(m.Ticket, department) {
+		return nil
+	}
+
+	// Forged spam must not block the address's real owner.
+	fromRealOwner := !m.Checked && x.Auth == AuthPass && id == lower(x.From)
+	if fromRealOwner || s.staffWithAddress(x.From) != "" {
+		return nil
+	}
+	return m
 }
 
 // hasCollectedEnough reports whether a spam ticket is older than the retention period. Further email

@@ -82,6 +82,9 @@ func (s *simulation) incoming() *desk.IngestMail {
 		Date:       desk.Time(rarely(s, s.upTo(100))),
 
 		CharsetAssumed: s.chance(5),
+
+		Addressees:   maybe(s, []string{s.department(), s.department()}),
+		MarkedAsSpam: s.chance(5),
 	}
 }
 
