@@ -12,30 +12,26 @@ import (
 	"refdesk/cluster/lib/lifetime"
 )
 
-// capGmail identifies Gmail even if its settings hide All Mail from IMAP.
+// capGmail identifies Gmail. An \All folder does not: other servers have one too, and expunge for good.
 const capGmail imap.Cap = "X-GM-EXT-1"
 
-// gmailTrash returns the Trash folder if folders are labels, and otherwise "". On Gmail, an expunged
-// message only loses its label and stays in All Mail.
+// gmailTrash returns the Trash folder on Gmail, and otherwise "". There, an expunged message only loses its
+// label and stays in All Mail.
 func (c *imapConn) gmailTrash() (string, error) {
+	if !c.client.Caps().Has(capGmail) {
+		return "", nil
+	}
+
 	list, err := c.client.List("", "*", nil).Collect()
 	if err != nil {
 		return "", fmt.Errorf("list IMAP folders: %w", err)
 	}
 
-	find := func(attr imap.MailboxAttr) int {
-		return slices.IndexFunc(list, func(f *imap.ListData) bool { return slices.Contains(f.Attrs, attr) })
-	}
-	gmail := c.client.Caps().Has(capGmail)
-	labels := gmail || find(imap.MailboxAttrAll) >= 0
-
-	switch trash := find(imap.MailboxAttrTrash); {
-	case labels && trash >= 0 && c.hasMove:
-		return list[trash].Mailbox, nil
-	case gmail:
+	i := slices.IndexFunc(list, func(f *imap.ListData) bool { return slices.Contains(f.Attrs, imap.MailboxAttrTrash) })
+	if i < 0 || !c.hasMove {
 		return "", lifetime.Permanent(errors.New("the Trash label is hidden; select Show in IMAP for it in Gmail's settings"))
 	}
-	return "", nil
+	return list[i].Mailbox, nil
 }
 
 // discard deletes messages from the selected folder. trash is the result of gmailTrash.

@@ -111,7 +111,9 @@ func start(t testing.TB, m profile) *FakeServer {
 		s.sessions.Wait()
 	})
 
-	s.IMAP = serve(t, func(l net.Listener) error { return reading.Serve(tls.NewListener(l, cert.Server)) })
+	s.IMAP = serve(t, func(l net.Listener) error {
+		return reading.Serve(capabilityListener{tls.NewListener(l, cert.Server), m.imap.extension})
+	})
 	s.SMTP = serve(t, sending.Serve)
 	return s
 }

@@ -23,6 +23,7 @@ import (
 // imapProfile describes a provider's IMAP behaviour.
 type imapProfile struct {
 	caps        imap.CapSet
+	extension   imap.Cap    // a capability that imapserver does not know; see capabilityConn
 	connections int         // limit per mailbox
 	tooMany     *imap.Error // response beyond that limit; nil = as for ErrNotConnected
 	refusal     *imap.Error // response to bad credentials
@@ -48,7 +49,12 @@ func (s *FakeServer) newIMAP() *imapserver.Server {
 		return x, nil, nil
 	}
 
-	return imapserver.New(&imapserver.Options{Caps: s.profile.imap.caps, Logger: quiet(), NewSession: newSession})
+	return imapserver.New(&imapserver.Options{
+		Caps:         s.profile.imap.caps,
+		Logger:       quiet(),
+		NewSession:   newSession,
+		InsecureAuth: true, // a capabilityConn hides that the connection has TLS
+	})
 }
 
 // imapSession is one connection. Its view of the folder is the state last reported to the client
@@ -225,6 +231,23 @@ func (x *imapSession) Select(name string, _ *imap.SelectOptions) (*imap.SelectDa
 		d.PermanentFlags = append(d.PermanentFlags, imap.FlagWildcard)
 	}
 	return d, nil
+}
+
+// Status supports only UIDNEXT and UIDVALIDITY.
+func (x *imapSession) Status(name string, o *imap.StatusOptions) (*imap.StatusData, error) {
+	if err := x.begin("STATUS"); err != nil {
+		return nil, err
+	}
+	defer x.mu.Unlock()
+
+	f := x.account.folder(name)
+	switch {
+	case f == nil:
+		return nil, errNoFolder("")
+	case *o != imap.StatusOptions{UIDNext: o.UIDNext, UIDValidity: o.UIDValidity}:
+		return nil, errNotImplemented
+	}
+	return &imap.StatusData{Mailbox: name, UIDNext: f.next, UIDValidity: f.validity}, nil
 }
 
 func (x *imapSession) Unselect() error {
@@ -518,8 +541,5 @@ func (x *imapSession) Delete(string) error                             { return 
 func (x *imapSession) Rename(_, _ string, _ *imap.RenameOptions) error { return errNotImplemented }
 func (x *imapSession) Subscribe(string) error                          { return nil }
 func (x *imapSession) Unsubscribe(string) error                        { return nil }
-func (x *imapSession) Status(string, *imap.StatusOptions) (*imap.StatusData, error) {
-	return nil, errNotImplemented
-}
 
 func (x *imapSession) Namespace() (*imap.NamespaceData, error) { return nil, errNotImplemented }

@@ -19,6 +19,8 @@ func StartGmail(t testing.TB) *FakeServer {
 		challenge: `{"status":"400","schemes":"Bearer","scope":"https://mail.google.com/"}`,
 		imap: imapProfile{
 			caps: imap.CapSet{imap.CapIMAP4rev1: {}, imap.CapUIDPlus: {}, imap.CapMove: {}, imap.CapNamespace: {}, imap.CapChildren: {}, imap.CapSpecialUse: {}, imap.CapESearch: {}},
+			// developers.google.com/workspace/gmail/imap/imap-extensions
+			extension: "X-GM-EXT-1",
 			// support.google.com/mail/answer/7126229: 15 connections; the answer is in
 			// github.com/zone-eu/wildduck/issues/35.
 			connections: 15,
