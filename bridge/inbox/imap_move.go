@@ -181,22 +181,29 @@ func (c *imapConn) subscribeExisting() error {
 // sentFolder returns the name of the Sent folder, or "" if there is none.
 func (c *imapConn) sentFolder() string { return c.specialFolder(imap.MailboxAttrSent, "Sent") }
 
-// specialFolder finds a folder by its special-use attribute (RFC 6154), or else by its usual name.
+// specialFolder is like findSpecialFolder, but returns "" after an error.
 func (c *imapConn) specialFolder(use imap.MailboxAttr, usual string) string {
+	name, _ := c.findSpecialFolder(use, usual)
+	return name
+}
+
+// findSpecialFolder finds a folder by its special-use attribute (RFC 6154), or else by its usual name. It
+// returns "" if there is none.
+func (c *imapConn) findSpecialFolder(use imap.MailboxAttr, usual string) (string, error) {
 	list, err := c.client.List("", "*", nil).Collect()
 	if err != nil {
-		return ""
+		return "", fmt.Errorf("list IMAP folders: %w", err)
 	}
 
 	name := ""
 	for _, f := range list {
 		if slices.Contains(f.Attrs, use) {
-			return f.Mailbox
+			return f.Mailbox, nil
 		}
 		if strings.EqualFold(f.Mailbox, usual) || strings.EqualFold(f.Mailbox, "INBOX"+c.delim+usual) {
 			name = f.Mailbox
 		}
 	}
 
-	return name
+	return name, nil
 }

@@ -16,10 +16,11 @@ import (
 )
 
 // sweepIndex spares the sweeper from downloading an email that stays more than once per node. It holds
-// only hashes. Nothing is deleted on its word, so it may be stale, damaged or lost.
+// only hashes and the desk's own Message-IDs. Nothing is deleted on its word, so it may be stale, damaged or lost.
 type sweepIndex struct {
 	Scope   string                           `json:"Scope"`   // what the entries depend on, apart from the email
 	Folders map[string]map[string]filedEmail `json:"Folders"` // by full name and indexKey
+	Trashed *trashedNotices                  `json:"Trashed,omitempty"`
 
 	unsaved bool
 }
@@ -34,22 +35,34 @@ func (ix *sweepIndex) get(c *imapConn, x messageInfo) filedEmail {
 	return ix.Folders[c.folder][indexKey(c, x)]
 }
 
-// put indexes an email of the selected folder, for which retain must have been called.
+// put indexes an email of the selected folder.
 func (ix *sweepIndex) put(c *imapConn, x messageInfo, email filedEmail) {
+	if ix.Folders[c.folder] == nil {
+		ix.Folders[c.folder] = map[string]filedEmail{}
+	}
+
 	ix.Folders[c.folder][indexKey(c, x)] = email
 	ix.unsaved = true
 }
 
-// retain forgets the emails of a folder that are not in all, and divides all into indexed and unknown ones.
-func (ix *sweepIndex) retain(c *imapConn, folder string, all []messageInfo) (indexed, unknown []messageInfo) {
-	retained := map[string]filedEmail{}
-	for _, x := range all {
-		if email, ok := ix.Folders[folder][indexKey(c, x)]; ok {
-			retained[indexKey(c, x)] = email
+// divide divides emails of the selected folder into indexed and unknown ones.
+func (ix *sweepIndex) divide(c *imapConn, emails []messageInfo) (indexed, unknown []messageInfo) {
+	for _, x := range emails {
+		if _, ok := ix.Folders[c.folder][indexKey(c, x)]; ok {
 			indexed = append(indexed, x)
 		} else {
 			unknown = append(unknown, x)
 		}
+	}
+	return indexed, unknown
+}
+
+// retain is like divide, and forgets the folder's other emails. The folder is selected, unless all is empty.
+func (ix *sweepIndex) retain(c *imapConn, folder string, all []messageInfo) (indexed, unknown []messageInfo) {
+	indexed, unknown = ix.divide(c, all)
+	retained := map[string]filedEmail{}
+	for _, x := range indexed {
+		retained[indexKey(c, x)] = ix.get(c, x)
 	}
 
 	ix.unsaved = ix.unsaved || len(retained) < len(ix.Folders[folder])

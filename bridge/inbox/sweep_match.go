@@ -13,10 +13,12 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// filedEmail leads from an email in one of our folders to its desk.MailIn records.
+// filedEmail leads from an email in one of our folders to its desk.MailIn records. For an email in Sent,
+// it has only Sent.
 type filedEmail struct {
-	Department string      `json:"Department"` // that would receive it now
-	Keys       []recordKey `json:"Keys"`
+	Department string      `json:"Department,omitempty"` // that would receive it now
+	Keys       []recordKey `json:"Keys,omitempty"`
+	Sent       sentEmail   `json:"Sent,omitzero"`
 }
 
 // recordKey identifies a desk.MailIn record, which need not exist.
@@ -76,13 +78,14 @@ func (p *sweepPass) identify(ctx context.Context, x messageInfo) (bool, error) {
 	return true, nil
 }
 
-// removed returns those of some indexed emails that must be deleted. Such an email has a record of this
-// mailbox's copy, and none of its records leads to a ticket that keeps it.
-func (p *sweepPass) removed(ctx context.Context, emails []messageInfo) (removed []messageInfo, err error) {
+// judgeFiled compares indexed emails of one of our folders with the records. An email is removed if it has
+// a record of this mailbox's copy, and none of its records leads to a ticket that keeps it.
+func (p *sweepPass) judgeFiled(ctx context.Context, emails []messageInfo) (v verdict, err error) {
 	err = p.view(ctx, func(r desk.Reader) {
 		var records []*desk.MailIn
 		var owners []int // index into emails, for each record
-		goes := make([]bool, len(emails))
+		matched := make([]bool, len(emails))
+		kept := make([]bool, len(emails))
 
 		for i, x := range emails {
 			email := p.index.get(p.conn, x)
@@ -90,23 +93,26 @@ func (p *sweepPass) removed(ctx context.Context, emails []messageInfo) (removed 
 				if record, err := r.MailIn(k.Group, k.Dedupe); err == nil { // a storage error fails the View
 					records = append(records, record)
 					owners = append(owners, i)
-					goes[i] = goes[i] || p.box.isOwnCopy(record, email.Department)
+					matched[i] = matched[i] || p.box.isOwnCopy(record, email.Department)
 				}
 			}
 		}
 
 		for n, gone := range r.RemovedMail(records) {
-			goes[owners[n]] = goes[owners[n]] && gone
+			kept[owners[n]] = kept[owners[n]] || !gone
 		}
 
 		for i, x := range emails {
-			if goes[i] {
-				removed = append(removed, x)
+			switch {
+			case !matched[i]:
+				v.unmatched++
+			case !kept[i]:
+				v.removed = append(v.removed, x)
 			}
 		}
 	})
 	if err != nil {
-		return nil, err
+		return verdict{}, err
 	}
-	return removed, nil
+	return v, nil
 }

@@ -10,7 +10,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
@@ -18,7 +17,6 @@ import (
 
 	"refdesk/bridge/mailtest"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lib/lifetime"
 	"refdesk/cluster/lib/testenv"
 )
 
@@ -403,16 +401,8 @@ func TestFailingSweepIsReportedAndHoldsUpNoMail(t *testing.T) {
 	s.erase("ann")
 	h.site.Refuse("EXPUNGE", &imap.Error{Type: imap.StatusResponseTypeBye, Text: "Internal error."})
 
-	jobs := new(lifetime.Jobs)
-	var wg sync.WaitGroup
-	wg.Go(func() { NewMailbox(s.cfg, s.inbox).Run(lifetime.WithJobs(t.Context(), jobs)) })
-	t.Cleanup(wg.Wait)
-
-	failing := func() bool {
-		return slices.ContainsFunc(jobs.Status(time.Now().Add(time.Hour)), func(j lifetime.JobStatus) bool {
-			return j.Failing && strings.HasPrefix(j.Name, "mailbox sweep")
-		})
-	}
+	isFailing := s.runWithJobs()
+	failing := func() bool { return isFailing("mailbox sweep") }
 	testenv.Eventually(t, "the job is failing", failing)
 
 	s.drop("", from("bob"))

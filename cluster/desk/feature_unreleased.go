@@ -67,4 +67,7 @@ const (
 
 	// featureStaffForwardsNoFlood opens a ticket for each forward from staff, however many they send.
 	featureStaffForwardsNoFlood feature = level18
+
+	// featureSweepSent lets the leader delete notices, and erased or anonymised emails, from Sent folders.
+	featureSweepSent feature = level18
 )

@@ -6,7 +6,6 @@ import (
 	"cmp"
 	"crypto/sha256"
 	"fmt"
-	"strconv"
 )
 
 // LastErasure returns the ID of the newest erasure whose records are gone, or 0. Erasures finish in the
@@ -24,21 +23,32 @@ func (r Reader) LastErasure() uint64 {
 	return 0
 }
 
-// sweptSetting names the setting that holds SweptErasure.
+// MailboxSweep is the result of a complete sweep of a mailbox.
+type MailboxSweep struct {
+	Erasure   uint64 // what LastErasure was when it began
+	Unmatched int    // emails that match no record, and so stay
+	Sent      bool   // it included the Sent folder
+}
+
+// mailboxSweepFormat is the stored form. Level 17 may have stored only the first field.
+const mailboxSweepFormat = "%d %d %t"
+
+// sweptSetting names the setting that holds LastSweep.
 func sweptSetting(account string) string {
 	sum := sha256.Sum256([]byte(account))
 	return fmt.Sprintf("%sswept.%x", MailboxSetting, sum[:12])
 }
 
-// SaveSweptErasure returns the command that stores SweptErasure.
-func SaveSweptErasure(account string, erasure uint64) *SetSetting {
-	return &SetSetting{Setting: Setting{Name: sweptSetting(account), Value: strconv.FormatUint(erasure, 10)}}
+// SaveSweep returns the command that stores LastSweep.
+func SaveSweep(account string, s MailboxSweep) *SetSetting {
+	value := fmt.Sprintf(mailboxSweepFormat, s.Erasure, s.Unmatched, s.Sent)
+	return &SetSetting{Setting: Setting{Name: sweptSetting(account), Value: value}}
 }
 
-// SweptErasure returns what LastErasure was when the last complete sweep of an account's mailbox began.
-func (r Reader) SweptErasure(account string) uint64 {
-	id, _ := strconv.ParseUint(r.Setting(sweptSetting(account)), 10, 64) // 0 if it is not set
-	return id
+// LastSweep returns the last complete sweep of an account's mailbox, or the zero value.
+func (r Reader) LastSweep(account string) (s MailboxSweep) {
+	_, _ = fmt.Sscanf(r.Setting(sweptSetting(account)), mailboxSweepFormat, &s.Erasure, &s.Unmatched, &s.Sent)
+	return s
 }
 
 // SweepState is whether an erasure's emails have been deleted from a mailbox.
@@ -53,24 +63,32 @@ const (
 
 // ErasedMailbox is a mailbox's progress with an erasure.
 type ErasedMailbox struct {
-	Name  string // the account's address, or else its login name
-	State SweepState
+	Name         string // the account's address, or else its login name
+	State        SweepState
+	Unmatched    int  // MailboxSweep.Unmatched, even if that sweep predates the erasure
+	ExcludesSent bool // the feature level allows no deletion from Sent
 }
 
 // ErasedMailboxes returns the progress of those accounts that have a mailbox.
 func (r Reader) ErasedMailboxes(e *Erasure, accounts []*MailAccount) (out []ErasedMailbox) {
 	for _, a := range accounts {
+		last := r.LastSweep(a.ID)
 		state := SweepPending
 		switch {
 		case a.IMAP == "":
 			continue
-		case r.SweptErasure(a.ID) >= e.ID:
+		case last.Erasure >= e.ID && (last.Sent || !r.SweepsSent()):
 			state = SweepDone
 		case a.Off || a.Unconfirmed():
 			state = SweepDisabled
 		}
 
-		out = append(out, ErasedMailbox{Name: cmp.Or(a.Address, a.MailboxUser(), a.ID), State: state})
+		out = append(out, ErasedMailbox{
+			Name:         cmp.Or(a.Address, a.MailboxUser(), a.ID),
+			State:        state,
+			Unmatched:    last.Unmatched,
+			ExcludesSent: !r.SweepsSent(),
+		})
 	}
 	return out
 }

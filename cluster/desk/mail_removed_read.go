@@ -3,6 +3,7 @@
 package desk
 
 import (
+	"iter"
 	"slices"
 	"sync"
 )
@@ -90,20 +91,31 @@ func (t *Ticket) whollyMasked(src ReadTx) bool {
 // erasure moves a message to such a ticket, and it keeps its time. Nothing else reliably leads to it:
 // retention may delete the split's marker, Ticket.Links has a size limit, and a copy has no origin.
 func keptMessageTimes(src ReadTx) (times []Time) {
-	for t := range each[Ticket](src, Range{}) {
-		if len(t.Links) == 0 || t.whollyMasked(src) {
-			continue
-		}
-
-		for _, e := range scan[TicketEntry](src, Range{Prefix: string(t.key())}) {
-			if e.Kind != EntrySystem && e.Kind != EntryMailOut && t.keepsMessage(src, e) {
-				times = append(times, e.At)
-			}
+	for e := range keptLinkedEntries(src) {
+		if e.Kind != EntryMailOut {
+			times = append(times, e.At)
 		}
 	}
 
 	slices.Sort(times)
 	return times
+}
+
+// keptLinkedEntries iterates over the kept entries of all linked tickets, except system entries.
+func keptLinkedEntries(src ReadTx) iter.Seq[*TicketEntry] {
+	return func(yield func(*TicketEntry) bool) {
+		for t := range each[Ticket](src, Range{}) {
+			if len(t.Links) == 0 || t.whollyMasked(src) {
+				continue
+			}
+
+			for _, e := range scan[TicketEntry](src, Range{Prefix: string(t.key())}) {
+				if e.Kind != EntrySystem && t.keepsMessage(src, e) && !yield(e) {
+					return
+				}
+			}
+		}
+	}
 }
 
 // MailGroups lists every MailIn.Group, including those of deleted departments. Nodes only.

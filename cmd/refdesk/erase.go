@@ -175,7 +175,8 @@ func printErasure(w io.Writer, r adminapi.ErasureResult) {
 		"- backups made before %s\n"+
 		"- the person's entry in the patron directory: use refdesk patrons remove\n"+
 		"- FAQs that mention the person: edit or delete them; if that keeps a copy, use Delete history or Delete for good\n"+
-		"- in the mailboxes that the desk reads: other folders, such as Sent, and emails that only mention the person\n"+
+		"- in the mailboxes that the desk reads: what people sent themselves, emails that only mention the person,\n"+
+		"  and folders other than Refdesk/Done, Refdesk/Too large and Sent\n"+
 		"- texts in your SMS gateway's logs\n"+
 		"- encrypted messages between staff: the desk can't read them, and removes them after 30 days\n", r.At.Local().Format("2006-01-02 15:04"))
 	if r.Delivered > 0 {

@@ -20,18 +20,21 @@ func printErasedMailboxes(w io.Writer, mailboxes []adminapi.ErasedMailbox) {
 
 // formatErasedMailboxes returns the MAILBOXES column of the list of erasures.
 func formatErasedMailboxes(mailboxes []adminapi.ErasedMailbox) string {
-	var unfinished []string
+	var remarks []string
 	for _, m := range mailboxes {
-		if m.State != desk.SweepDone {
-			unfinished = append(unfinished, m.Name+" "+string(m.State))
+		switch {
+		case m.State != desk.SweepDone:
+			remarks = append(remarks, m.Name+" "+string(m.State))
+		case m.Unmatched > 0:
+			remarks = append(remarks, fmt.Sprintf("%s done (%s)", m.Name, wording.UnmatchedEmails(m.Unmatched)))
 		}
 	}
 
 	switch {
 	case len(mailboxes) == 0:
 		return "none"
-	case len(unfinished) == 0:
+	case len(remarks) == 0:
 		return "done"
 	}
-	return strings.Join(unfinished, ", ")
+	return strings.Join(remarks, ", ")
 }

@@ -6,8 +6,10 @@ import "refdesk/cluster/desk"
 
 // ErasedMailbox is a mailbox's progress with an erasure.
 type ErasedMailbox struct {
-	Name  string          `json:"name"`
-	State desk.SweepState `json:"state"`
+	Name         string          `json:"name"`
+	State        desk.SweepState `json:"state"`
+	Unmatched    int             `json:"unmatched"`
+	ExcludesSent bool            `json:"excludes_sent,omitempty"`
 }
 
 func (s *Server) erasedMailboxes(r desk.Reader, e *desk.Erasure) (out []ErasedMailbox) {

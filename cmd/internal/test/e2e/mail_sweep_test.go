@@ -26,12 +26,19 @@ type sweepRig struct {
 func newSweepRig(t *testing.T, nodes int, program string) *sweepRig {
 	t.Helper()
 	box := mailtest.StartDovecot(t)
+	flags := append([]string{"--set", "mail.domain=desk.test", "--set", "mail.tls=none"}, mailboxFlags(t, box)...)
+	return &sweepRig{box: box, rig: newRig(t, nodes, program, false, nil, flags...)}
+}
+
+// mailboxFlags returns the flags of a demo that reads the desk's mailbox in box.
+func mailboxFlags(t *testing.T, box *mailtest.Dovecot) []string {
+	t.Helper()
 	password := filepath.Join(t.TempDir(), "password")
 	mustSucceed(t, os.WriteFile(password, []byte("deskpw\n"), 0o600))
 
-	return &sweepRig{box: box, rig: newRig(t, nodes, program, false, nil,
-		"--set", "mail.domain=desk.test", "--set", "mail.tls=none", "--set", "mail.imap="+mailtest.Loopback(box.IMAP),
-		"--set", "mail.imap_user=desk", "--set", "mail.imap_password_file="+password)}
+	return []string{
+		"--set", "mail.imap=" + mailtest.Loopback(box.IMAP), "--set", "mail.imap_user=desk", "--set", "mail.imap_password_file=" + password,
+	}
 }
 
 func mustSucceed(t testing.TB, err error) {
@@ -162,7 +169,7 @@ func TestSweepAfterCloneRestoreAndMove(t *testing.T) {
 
 	g.ensureRunning(0)
 	g.erase(0, "ann")
-	g.waitListed(0, "done")
+	g.waitListed(0, "desk done (1 email matches no record and stays)")
 	g.waitDone("bob cy dee eve fay")
 	g.importSkipped("no record of 1 email")
 	g.erase(0, "fay")
@@ -177,7 +184,7 @@ func TestSweepAfterCloneRestoreAndMove(t *testing.T) {
 	g.ensureRunning(0)
 
 	g.erase(0, "bob")
-	g.waitListed(0, "done")
+	g.waitListed(0, "desk done (1 email matches no record and stays)")
 	g.waitDone("cy dee eve gus")
 	g.importSkipped("restored")
 	g.erase(0, "gus")
@@ -192,7 +199,7 @@ func TestSweepAfterCloneRestoreAndMove(t *testing.T) {
 
 	g.erase(0, "dee")
 	g.erase(0, "cy")
-	g.waitListed(0, "done")
+	g.waitListed(0, "desk done (1 email matches no record and stays)")
 	g.waitDone("dee eve")
 
 	t.Log("without UID EXPUNGE, nothing is deleted")

@@ -36,6 +36,18 @@ func TestErasureShowsEachMailbox(t *testing.T) {
 		t.Error("got a state for an account without a mailbox, want none")
 	}
 
-	l.Do("", desk.SaveSweptErasure("ask", 1))
+	l.Do("", desk.SaveSweep("ask", desk.MailboxSweep{Erasure: 1, Unmatched: 1}))
+	p = v.Get("/erase/1")
+	p.AssertContains(t, http.StatusOK, "have yet to be deleted from the mailbox ask@library.example")
+	p.AssertContains(t, http.StatusOK, "At its last sweep: 1 email matches no record and stays")
+
+	l.Do("", desk.SaveSweep("ask", desk.MailboxSweep{Erasure: 1, Sent: true}))
 	v.Get("/erase/1").AssertContains(t, http.StatusOK, "have been deleted from the mailbox ask@library.example")
+
+	l.Do("", desk.SaveSweep("ask", desk.MailboxSweep{Erasure: 1, Unmatched: 2, Sent: true}))
+	p = v.Get("/erase/1")
+	p.AssertContains(t, http.StatusOK, "2 emails match no record and stay")
+	if strings.Contains(p.Body, "Any erased emails have been deleted") {
+		t.Error("got the claim that all were deleted, although some match no record")
+	}
 }
