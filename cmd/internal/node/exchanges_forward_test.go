@@ -56,10 +56,10 @@ func TestExchangeUseInReply(t *testing.T) {
 			Account: "library", Sent: true, Arrived: true, Plus: desk.MailTestNo, Copies: desk.MailTestYes, AuthServID: desk.NoAuthServID,
 		}})
 	}
-	copies := func(name string, answer email, want string) exchange {
+	copies := func(name string, answer email, want string, meanwhile ...step) exchange {
 		return exchange{name, nil, steps{
 			withFooter, alone, forwards(url.Values{"text": {sideQuestion}, "include": {"message-1-1"}}), gets(itTeam, "[ref:", "1921"),
-			answersEmailTo(itTeam, answer), clicks("ana", "/use"),
+			answersEmailTo(itTeam, answer), inOrder(meanwhile...), clicks("ana", "/use"),
 			func(d *exchangeDesk) {
 				if got := strings.TrimSpace(d.findForm("ana", "/reply").values.Get("text")); got != want {
 					d.t.Errorf("got the draft %q, want %q", got, want)
@@ -82,6 +82,9 @@ func TestExchangeUseInReply(t *testing.T) {
 	onOwnLines := strings.NewReplacer("borrow them?", "borrow them?\nYes", "volumes?", "volumes?\nAt the desk on floor 3.").Replace
 	onSameLines := strings.NewReplacer("borrow them?", "borrow them? Yes", "volumes?", "volumes? At the desk on floor 3.").Replace
 
+	// This deletes the stored copy of the forward's email.
+	redactsWord := func(d *exchangeDesk) { d.as("ana", &desk.RedactTicket{Ticket: 1, Word: "census"}) }
+
 	const (
 		above   = "Answers below."
 		answers = "Yes\n\nAt the desk on floor 3."
@@ -94,6 +97,8 @@ func TestExchangeUseInReply(t *testing.T) {
 		copies("Outlook", email{text: above, quote: onOwnLines}, above+"\n\n"+answers),
 		copies("Outlook, on the same lines", email{text: above, quote: onSameLines}, above+"\n\n"+answers),
 		copies("plain Outlook", email{program: plainOutlook, quote: onOwnLines}, answers),
+		copies("after a redaction", email{quote: onOwnLines}, answers, redactsWord),
+		copies("nothing but the quote", email{program: gmail}, ""),
 
 		copies("above the quote", email{text: "Yes.\n\nAnd can I take them home? No."}, "Yes.\n\nAnd can I take them home? No."),
 		copies("below the quote", email{program: thunderbird, under: "He can."}, "He can."),
