@@ -70,4 +70,7 @@ const (
 
 	// featureSweepSent lets the leader delete notices, and erased or anonymised emails, from Sent folders.
 	featureSweepSent feature = level18
+
+	// featureSecondAddressOmitsCc lets every email of an accepted new sender deselect a Cc, not just the first.
+	featureSecondAddressOmitsCc feature = level18
 )

@@ -247,6 +247,7 @@ func (s *state) admitHeldEntry(t *Ticket, e *TicketEntry) (Result, error) {
 	}
 
 	own := s.loadTicket(e.Ticket)
+	omitsUnticked := false // Undo send must not tick them again
 	switch {
 	case e.From != FromPatron: // a colleague's answer
 	case own.Email == "":
@@ -261,6 +262,9 @@ func (s *state) admitHeldEntry(t *Ticket, e *TicketEntry) (Result, error) {
 			own.Others = append(slices.Clone(own.Others), OtherAddress{Kind: AddressGroup, Email: e.Email})
 		}
 	case own.tracksOmittedCc() && own.HasParticipant(e.Email): // accepting an email does not select its sender again
+		s.markLaterEmail(own, e)
+		omitsUnticked = s.has(featureSecondAddressOmitsCc) &&
+			slices.ContainsFunc(own.Listed, func(a string) bool { return !e.HasSenderOrRecipient(a) })
 	case !containsAddress(own.Recipients(), e.Email) && len(own.Cc) >= MaxCc:
 		return Result{}, refuseField(Busy, FieldCc)
 	default:
@@ -271,7 +275,7 @@ func (s *state) admitHeldEntry(t *Ticket, e *TicketEntry) (Result, error) {
 	e.Held = NotHeld
 	selected := len(own.Cc)
 	s.deselectOmittedCc(own, e)
-	if e.NewSender && len(own.Cc) < selected {
+	if e.NewSender && (len(own.Cc) < selected || omitsUnticked) {
 		e.DeselectedSeq = s.meta.Seq + 1 // of this command's first event
 	}
 

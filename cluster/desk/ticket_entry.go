@@ -114,10 +114,11 @@ type TicketEntry struct {
 	Inline         bool     `since:"5"`  // IngestMail.Inline
 	RemotePictures uint64   `since:"7"`  // IngestMail.RemotePictures
 	CharsetAssumed bool     `since:"17"` // IngestMail.CharsetAssumed
-	NewSender      bool     `since:"17"` // accepting this email added its sender to the ticket, as a default recipient
+	NewSender      bool     `since:"17"` // accepting this email, or an earlier one, added its sender to the ticket as a default recipient
 
-	// DeselectedSeq is set if accepting a NewSender's email deselected a Cc. It is the seq from which the
-	// email is news again, for staff who are writing a reply.
+	// DeselectedSeq is set if accepting a NewSender's email deselected a Cc, or if it is a later email of
+	// theirs and omits a participant. It is the seq from which the email is news again, for staff who are
+	// writing a reply.
 	DeselectedSeq uint64 `since:"17"`
 
 	// Masking and redaction.

@@ -16,6 +16,29 @@ func (e *TicketEntry) mayBeFromRequester(t *Ticket) bool {
 	return e.needsAnswer() && (sameAddress(t.Email, e.Email) || (e.NewSender && e.Ticket == t.Number))
 }
 
+// markLaterEmail sets NewSender on a participant's email if staff have accepted its sender as a new one, so
+// that it counts like their first.
+func (s *state) markLaterEmail(t *Ticket, e *TicketEntry) {
+	if !s.has(featureSecondAddressOmitsCc) || !t.tracksOmittedCc() || e.Auto || sameAddress(t.Email, e.Email) {
+		return
+	}
+
+	e.NewSender = slices.ContainsFunc(s.requesterTickets(t), func(part *Ticket) bool { return s.joinedAsNewSender(part, e.Email) })
+}
+
+// joinedAsNewSender reports whether t has a NewSender's email from an address, or had one before a split.
+func (s *state) joinedAsNewSender(t *Ticket, address string) bool {
+	for e := range each[TicketEntry](s.tx, Range{Prefix: string(t.key()), Desc: true}) {
+		if e.What == split {
+			e = loadOr(s.tx, &TicketEntry{Ticket: e.Ref, N: 1})
+		}
+		if e.NewSender && sameAddress(e.Email, address) {
+			return true
+		}
+	}
+	return false
+}
+
 // deselectOmittedCc deselects each Cc that e omits, if t's requester may have written it. That includes
 // their other tickets in the thread, since one reply answers them all.
 func (s *state) deselectOmittedCc(t *Ticket, e *TicketEntry) {
@@ -76,11 +99,13 @@ func (s *state) withoutOmittedCc(t *Ticket, u *sendUndo, reply *TicketEntry, to 
 	})
 }
 
-// newSendersSince returns the emails whose senders have joined t since a reply had its effect. Such an
-// email may be older than the reply.
-func (s *state) newSendersSince(t *Ticket, effect sendEffect) []*TicketEntry {
+// newSendersSince returns the new senders' emails that staff have accepted in t since a reply had its
+// effect, which was after seq. Such an email may be older than the reply.
+func (s *state) newSendersSince(t *Ticket, effect sendEffect, seq uint64) []*TicketEntry {
 	return slices.DeleteFunc(newestEntries(s.tx, t), func(e *TicketEntry) bool {
-		return !e.NewSender || effect.After.roleOf(e.Email) != addressAbsent
+		joined := effect.After.roleOf(e.Email) == addressAbsent
+		acceptedAgain := s.has(featureSecondAddressOmitsCc) && e.DeselectedSeq > seq
+		return !e.NewSender || !(joined || acceptedAgain)
 	})
 }
 

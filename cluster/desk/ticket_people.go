@@ -130,6 +130,8 @@ func selectedAddresses(all []Correspondent) (out []string) {
 // only if the sender is one and was authenticated. Staff are skipped, so that their emails don't
 // count as patron messages. If some don't fit, it marks the email's entry e.
 func (s *state) addMailParticipants(t *Ticket, x *IngestMail, e *TicketEntry) {
+	e.Ticket = t.Number // it is not stored yet
+	s.markLaterEmail(t, e)
 	s.deselectOmittedCc(t, e)
 
 	named := slices.DeleteFunc(s.withoutStaff(x.Cc), func(a string) bool { return s.onOtherSide(t, a) })

@@ -179,7 +179,7 @@ func (s *state) restoreTickets(t *Ticket, u *sendUndo, copies []*TicketEntry) (u
 
 		reselected := func(address string) bool { return !containsAddress(current[i].Cc, address) }
 		if slices.ContainsFunc(values.Cc, reselected) { // the patron may have left them off since
-			for _, e := range slices.Concat(later, s.newSendersSince(part, effect)) {
+			for _, e := range slices.Concat(later, s.newSendersSince(part, effect, u.Seq)) {
 				s.deselectOmittedCc(part, e)
 			}
 		}

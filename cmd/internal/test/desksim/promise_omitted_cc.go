@@ -13,7 +13,7 @@ const omittedCcPromise = "Omitted Cc"
 
 // omittedCc checks that a Cc whom the requester has left off an email gets no reply to that requester
 // until a person chooses them again. A new sender who joins as a default recipient may be the requester
-// at a second address, so their first email counts too. It also checks where the drafts would go.
+// at a second address, so their emails count too. It also checks where the drafts would go.
 type omittedCc struct {
 	noHooks
 	s       *simulation
@@ -76,7 +76,7 @@ func chosenBy(command desk.Command, requester string) []string {
 func (p *omittedCc) recordOmissions(o outcome, e *desk.TicketEntry) {
 	for t, after := range written[desk.Ticket](o) {
 		joins := p.s.level() >= 17 && !t.HasParticipant(e.Email) && hasAddress(after.Cc, e.Email)
-		if t.Number != e.Ticket || t.Parent != 0 || t.Spam || !(joins || desk.SameAddress(t.Email, e.Email)) {
+		if t.Number != e.Ticket || t.Parent != 0 || t.Spam || !(joins || p.hasJoinedBefore(e) || desk.SameAddress(t.Email, e.Email)) {
 			continue
 		}
 
@@ -86,6 +86,14 @@ func (p *omittedCc) recordOmissions(o outcome, e *desk.TicketEntry) {
 			}
 		}
 	}
+}
+
+// hasJoinedBefore reports whether another email has made the sender of e a default recipient of its ticket.
+func (p *omittedCc) hasJoinedBefore(e *desk.TicketEntry) bool {
+	isFirst := func(first *desk.TicketEntry) bool {
+		return first.Ticket == e.Ticket && first.N != e.N && first.NewSender && desk.SameAddress(first.Email, e.Email)
+	}
+	return p.s.level() >= 18 && !e.JoinsAsOptionalRecipient() && len(matching(p.s, isFirst)) > 0
 }
 
 // hasLapsed reports whether the ticket's people have changed, the address is a recipient of another
