@@ -137,6 +137,21 @@ func TestOpenFAQFormDoesNotRestoreErasedName(t *testing.T) {
 	d.assertOmits(d.storedText(), "hallberg")
 }
 
+// The erasure gives this draft another slug, so the open form can only be saved as a new FAQ.
+func TestOpenFormOfRenamedDraftDoesNotRestoreErasedName(t *testing.T) {
+	const path = "/faqs/can-tove-hallberg-renew"
+	d := newErasureDesk(t)
+	d.staffPage("/faqs/new", url.Values{"question": {"Can Tove Hallberg renew?"}, "answer": {"Yes."}, "state": {"draft"}})
+	form := d.fillForm(path, url.Values{"answer": {"Yes, twice."}, "state": {"draft"}})
+	d.eraseTove()
+
+	refused := d.postRefused(path, form, http.StatusConflict)
+	d.staffPage("/faqs/new", webtest.ReadForm(t, refused, "/faqs/new").With(url.Values{"question": {"Can I renew?"}, "state": {"draft"}}))
+	d.assertOmits(refused, "Tove Hallberg")
+	d.assertOmits(d.storedText(), "hallberg")
+	d.assertShows(d.staffPage("/faqs/can-i-renew", nil), "Yes, twice.")
+}
+
 func TestPublishingDraftDerivesItsSlugAgain(t *testing.T) {
 	d := newErasureDesk(t)
 	faq := func(slug, question, state string) url.Values {

@@ -75,12 +75,21 @@ func (p *Pages) showStaleSave(w http.ResponseWriter, r *http.Request, who *sessi
 
 // showDeletedFAQ shows the submitted form as a new FAQ, because its own no longer exists, or has
 // moved out of the user's sight. The page must not reveal which.
+//
+// A draft also moves when it is published, or when an erasure takes a patron's name out of its slug. Its
+// old slug and text may quote that patron, so only what the user has changed is shown.
 func (p *Pages) showDeletedFAQ(w http.ResponseWriter, r *http.Request, who *session.Identity, slug string) error {
 	f := parseFAQForm(r)
-	f.Slug = slug
 	f.Deleted = slug
 
-	const text = "Not saved: this FAQ was deleted or moved while you were editing it. Your text is below, and you can save it as a new FAQ."
+	text := "Not saved: this FAQ was deleted or moved while you were editing it. "
+	if f.Was == desk.FAQDraft {
+		f.replaceUnchanged(faqForm{Language: f.Language, Library: f.Library, Topics: f.Topics, Owner: f.Owner, Review: f.Review})
+		text += "Only the text that you changed is below. Look for the draft under FAQs, where it may have been renamed or published, before you save this as a new one."
+	} else {
+		f.Slug = slug
+		text += "Your text is below, and you can save it as a new FAQ."
+	}
 	return p.showFAQ(w, r, who, faqData{Form: f}, form.Conflict(text, "").Err())
 }
 

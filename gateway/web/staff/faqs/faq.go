@@ -7,6 +7,7 @@ import (
 	"html/template"
 	"net/http"
 	"strings"
+	"time"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/format/faqfile"
@@ -27,7 +28,7 @@ type faqForm struct {
 	Proposal                                       uint64        // see desk.SetFAQ
 	Source                                         uint64        // the chat or ticket that the text comes from, unless it is a proposal
 	Confirmed                                      bool          // the user confirmed that it holds no personal details
-	Updated                                        string        // version that the form is based on; see faqFormVersion
+	Updated                                        string        // version that the form is based on; see faqForm.version
 	Deleted                                        string        // slug of the FAQ that was deleted while this text was being edited
 	Was                                            desk.FAQState // visibility of the FAQ when the form was opened
 
@@ -89,9 +90,7 @@ func (p *Pages) FAQPage(w http.ResponseWriter, r *http.Request, who *session.Ide
 		return err
 	}
 
-	f := newFAQForm(q)
-	f.Review = formatReviewDate(q.ReviewDue, zone)
-	return p.showFAQ(w, r, who, faqData{FAQ: q, Form: f}, nil)
+	return p.showFAQ(w, r, who, faqData{FAQ: q, Form: newFAQForm(q, zone)}, nil)
 }
 
 // FollowFAQLink handles GET /faq/{slug}, where links between FAQs lead on the staff pages.
@@ -125,8 +124,9 @@ func (p *Pages) faq(r *http.Request, who *session.Identity, slug string) (*desk.
 	return session.Read(p.Service, r, who, desk.Reader.FAQ, slug)
 }
 
-func newFAQForm(q *desk.FAQ) faqForm {
-	return faqForm{
+// newFAQForm returns the unedited form of an FAQ. zone is that of its review date.
+func newFAQForm(q *desk.FAQ, zone *time.Location) faqForm {
+	f := faqForm{
 		Slug:     q.Slug,
 		Question: q.Question,
 		Answer:   q.Answer,
@@ -136,8 +136,10 @@ func newFAQForm(q *desk.FAQ) faqForm {
 		Library:  q.Library,
 		State:    q.State,
 		Owner:    q.Owner,
-		Updated:  faqFormVersion(q),
+		Review:   formatReviewDate(q.ReviewDue, zone),
 	}
+	f.Updated = f.version(q)
+	return f
 }
 
 func (p *Pages) showFAQ(
@@ -264,13 +266,18 @@ func (p *Pages) AddFAQ(w http.ResponseWriter, r *http.Request, who *session.Iden
 
 // SetFAQ saves the editor's form to an existing FAQ.
 func (p *Pages) SetFAQ(w http.ResponseWriter, r *http.Request, who *session.Identity, q *desk.FAQ) error {
+	zone, err := p.reviewZone(r, who)
+	if err != nil {
+		return err
+	}
+
 	f := parseFAQForm(r)
 	f.Slug = q.Slug
 	if f.Answer == form.Text(q.Answer) {
 		f.Answer = q.Answer // an import may have stored whitespace that the form trims
 	}
 
-	if f.rebase(q) {
+	if f.rebase(q, zone) {
 		return p.showFAQConflict(w, r, who, f, q)
 	}
 	return p.putFAQ(w, r, who, f, q)
@@ -288,7 +295,12 @@ func (p *Pages) showFAQConflict(
 		return &desk.Error{Code: desk.NotAllowed, Field: desk.FieldLibrary}
 	}
 
-	f.rebase(current)
+	zone, err := p.reviewZone(r, who)
+	if err != nil {
+		return err
+	}
+
+	f.rebase(current, zone)
 	return p.showFAQ(w, r, who, faqData{FAQ: current, Form: f}, form.Conflict(
 		current.By+" has changed this FAQ in the meantime. Your edits are still here. Review the FAQ in another tab, then save again to overwrite it.", "answer",
 	).Err())
