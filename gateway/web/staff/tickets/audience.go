@@ -48,7 +48,9 @@ func (p *Pages) checkForwardFiles(r *http.Request, who *session.Identity, ticket
 
 	check := audienceCheck{Confirmed: r.PostFormValue(audience.Field) == "1"}
 	_, err := p.ops(r, who).Get(r.Context(), ticket, func(rd desk.Reader, t *desk.Ticket) error {
-		isIncludedFile := func(item desk.ForwardItem) bool { return item.Kind == desk.ItemFile && slices.Contains(f.Include, item.ID) }
+		isIncludedFile := func(item desk.ForwardItem) bool {
+			return item.Kind == desk.ItemFile && slices.Contains(f.Include, item.ID)
+		}
 		if !slices.ContainsFunc(rd.ForwardItems(t), isIncludedFile) {
 			check.File = announcement
 		}
