@@ -86,8 +86,8 @@ func (b sharedMailbox) addressees(m *mail.Message, isReply bool) (named []string
 	return named
 }
 
-// route sets the departments that an email in a shared mailbox is for. It leaves Group alone, because
-// the stored deduplication keys and Message-IDs depend on it.
+// route sets the departments that an email is for. It leaves Group alone, because the stored
+// deduplication keys and Message-IDs depend on it.
 func (ib *Inbox) route(x *ingest, m *mail.Message, box sharedMailbox) {
 	isReply := slices.ContainsFunc(x.Candidates, func(c desk.MailCandidate) bool { return c.Ticket != 0 })
 	x.Addressees = box.addressees(m, isReply)
@@ -95,6 +95,27 @@ func (ib *Inbox) route(x *ingest, m *mail.Message, box sharedMailbox) {
 		x.Department = x.Addressees[0]
 	}
 
+	if len(box.departments) == 0 && ib.isBesideReplyAddress(x, m) {
+		x.Addressees = []string{x.Department}
+	}
+
 	// A department is not a Cc, or it would be sent the answer.
 	x.Cc = slices.DeleteFunc(x.Cc, func(addr string) bool { return box.departmentAt(addr) != "" })
+}
+
+// isBesideReplyAddress reports whether the listener has received x for one department, and for a ticket's
+// reply address in another. Both copies have the token, so Apply would take either for the ordinary reply.
+func (ib *Inbox) isBesideReplyAddress(x *ingest, m *mail.Message) bool {
+	hasToken := slices.ContainsFunc(x.Candidates, func(c desk.MailCandidate) bool { return c.Kind == desk.ByToken })
+
+	named := false
+	for _, to := range m.Recipients() {
+		if a, ok := parseAddress(to.Addr, ib.cfg.Domain); ok && a.local == x.Department {
+			if a.tag != "" {
+				return false
+			}
+			named = true
+		}
+	}
+	return hasToken && named
 }

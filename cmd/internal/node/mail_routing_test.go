@@ -279,3 +279,29 @@ func TestTicketsShowDeclaredCharsets(t *testing.T) {
 	d.assertText(d.staffPage("/tickets/2", nil), "Zoë")
 	d.assertText(d.staffPage("/tickets/3", nil), warning)
 }
+
+// A mail server may hand over the recipients in any order.
+func TestReplyWithAnotherDepartmentInCcNamesIt(t *testing.T) {
+	d := newRoutingDesk(t)
+	for i, name := range []string{"first", "last", "alone"} {
+		ticket := uint64(i + 1)
+		d.deliver(emailAbout(name), department)
+		d.as("admin", &desk.ReplyTicket{Ticket: ticket, Text: "Yes", State: desk.TicketPending})
+
+		var replyTo []mail.Address
+		testenv.Eventually(t, "the desk has written", func() bool {
+			for _, m := range recordsOf[desk.MailOut](d.agingDesk) {
+				if m.Ticket == ticket {
+					replyTo = mail.Parse(t.Context(), strings.NewReader(string(m.Body))).ReplyTo
+				}
+			}
+			return len(replyTo) > 0
+		})
+
+		token, _, _ := strings.Cut(replyTo[0].Addr, "@")
+		to := map[string][]string{"first": {"maps", token}, "last": {token, "maps"}, "alone": {token}}[name]
+		d.deliver(fmt.Sprintf("From: %[1]s@patron.test\nMessage-ID: <2.%[1]s@patron.test>\nTo: %[2]s@desk.test\n\nOne more thing\n",
+			name, strings.Join(to, "@desk.test, ")), to...)
+	}
+	d.assertTickets("first in reference, maps", "last in reference, maps", "alone in reference")
+}
