@@ -11,6 +11,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/locale"
 	"refdesk/cluster/lib/richtext"
+	"refdesk/cluster/lib/safelink"
 )
 
 // emailBody is the content of a ticket's email, in both alternatives.
@@ -53,7 +54,8 @@ func (t *thread) writeBody(d *mail.Draft, lang *locale.Language) {
 // answerBody returns a staff member's text and signature.
 func (t *thread) answerBody(picture func(name string) string) emailBody {
 	e := t.entry
-	body := emailBody{richtext.Text(e.Text, e.Formatted), asHTML(e.Text, e.Formatted, picture)}
+	text := safelink.Unwrap(e.Text) // a link pasted from Outlook or Teams has the address of its recipient
+	body := emailBody{richtext.Text(text, e.Formatted), asHTML(text, e.Formatted, picture)}
 	if t.author == "" {
 		return body
 	}

@@ -83,6 +83,16 @@ func TestExchangeSafeLinks(t *testing.T) {
 		{"from Teams", nil, steps{
 			alone, answersEmailTo(ana, email{text: "See " + teamsWrapper + url.QueryEscape(booking)}), gets(jon, "See "+booking, without(wrapper)),
 		}},
+		{"pasted into a reply", []route{onPage, atBot}, steps{
+			alone, anaAnswers("See " + link + " and " + sharedFile + tracking + "."),
+			gets(jon, booking, sharedFile+".", without(wrapper), without("sdata")),
+		}},
+		{"in a team's answer", []route{onPage}, steps{
+			alone, forwards(url.Values{"text": {"Where is the guide?"}}), gets(itTeam, "guide"),
+			answersEmailTo(itTeam, email{text: "See " + sharedFile + tracking + "."}), clicks("ana", "/use"),
+			answersOnPage("ana", ""),
+			gets(jon, sharedFile+".", without("sdata")),
+		}},
 		{"to another site with sdata", nil, steps{
 			alone, answersEmailTo(ana, email{text: "See " + booking + tracking}), gets(jon, "See "+booking+tracking),
 		}},
