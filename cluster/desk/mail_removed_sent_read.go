@@ -59,12 +59,20 @@ func (m SentMail) fate(src ReadTx, kept func() map[string]bool) MailFate {
 	switch {
 	case !hasEntry && !t.textDeletedAfter(src, m.Date):
 		return FateUnknown
+	case hasEntry && e.isAckWithoutRecipient():
+		return FateRemoved
 	case hasEntry && t.keepsMessage(src, e):
 		return FateKept
 	case len(t.Links) > 0 && kept()[m.MessageID]:
 		return FateKept
 	}
 	return FateRemoved
+}
+
+// isAckWithoutRecipient reports whether e is an acknowledgement whose recipient was erased or anonymised.
+// The entry outlives an erasure if the ticket has become another patron's.
+func (e *TicketEntry) isAckWithoutRecipient() bool {
+	return e.Purpose == MailAck && len(e.Recipients) == 0
 }
 
 // predates reports whether the email was composed before at.
