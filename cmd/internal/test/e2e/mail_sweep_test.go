@@ -129,7 +129,7 @@ func TestSweepAfterUpgradeAndFailover(t *testing.T) {
 	g.erase(0, "bob")
 	g.write("eve")
 	g.waitDone("cy dee eve")
-	g.waitListed(0, "done")
+	g.waitListed(0, "desk done (except Sent)")
 
 	t.Log("an erasure does not wait for the mailbox, and the next leader finishes it")
 	g.box.Stop()
@@ -143,7 +143,7 @@ func TestSweepAfterUpgradeAndFailover(t *testing.T) {
 	g.kill(leader)
 	g.box.Start()
 	g.waitDone("dee eve")
-	g.waitListed(survivor, "done")
+	g.waitListed(survivor, "desk done (except Sent)")
 }
 
 func TestSweepAfterCloneRestoreAndMove(t *testing.T) {
