@@ -68,6 +68,9 @@ const (
 	// featureStaffForwardsNoFlood opens a ticket for each forward from staff, however many they send.
 	featureStaffForwardsNoFlood feature = level18
 
+	// featureArchivedShifts lets a rota import keep ended shifts; see Shift.Archived.
+	featureArchivedShifts feature = level18
+
 	// featureSweepSent lets the leader delete notices, and erased or anonymised emails, from Sent folders.
 	featureSweepSent feature = level18
 

@@ -33,7 +33,19 @@ type Shift struct {
 	From     uint16 // minutes after midnight
 	To       uint16 // minutes after the same midnight; above 1,440 on the next day
 	Except   []Day  // days without this shift
+
+	// Archived marks an ended shift that an import kept for the record. Calendars show it, but it has no
+	// effect on the dates to which the rota applies, or on days off.
+	Archived bool `since:"18"`
 }
+
+// ActiveShifts returns the shifts that are not archived.
+func ActiveShifts(shifts []Shift) []Shift {
+	return slices.DeleteFunc(slices.Clone(shifts), func(s Shift) bool { return s.Archived })
+}
+
+// CanArchiveShifts reports whether the desk's feature level stores Shift.Archived.
+func (r Reader) CanArchiveShifts() bool { return featureArchivedShifts.enabledAt(FeatureLevel(r.src)) }
 
 // Limits on a rota, which has to fit into one command.
 const (
@@ -70,8 +82,8 @@ func (s *Shift) check() error {
 }
 
 // Rota holds all shifts of a department, in one record so that an import replaces them atomically.
-// It applies from the day of its first shift to that of its last. Outside that range, or if it has
-// no shifts, all of the department's staff are on shift during opening hours.
+// It applies from the day of its first active shift to that of its last. Outside that range, or if it
+// has none, all of the department's staff are on shift during opening hours.
 type Rota struct {
 	Department string `departure:"own"`
 	Version    uint64 // number of changes

@@ -20,7 +20,7 @@ const (
 func (s *state) rotaStanding(p *Staff) (onRota, former bool) {
 	since := DayOf(s.now.Std().UTC()) - formerAfterDays
 	for _, id := range p.Departments {
-		for _, shift := range loadOr(s.tx, &Rota{Department: id}).Shifts {
+		for _, shift := range ActiveShifts(loadOr(s.tx, &Rota{Department: id}).Shifts) {
 			if shift.Staff == p.Account && shift.occursSince(since) {
 				return true, false
 			}

@@ -99,6 +99,7 @@ func rotaImport(ctx context.Context, in *invocation) error {
 	var parsed rotafile.Imported
 	read := func(overrides sheet.Overrides) (_ sheet.Report, err error) {
 		options := rotafile.ImportOptions{Order: order, Overrides: overrides, Current: current.Rota.Shifts, Special: current.Special}
+		options.KeepEnded = current.KeepEnded
 		parsed, err = rotafile.Import(data, current.Department, current.Staff, time.Now(), options)
 		if _, ok := errors.AsType[*rota.AmbiguousDates](err); ok {
 			err = fmt.Errorf("%w; specify --dates day or --dates month", err)
@@ -147,11 +148,8 @@ func rotaImport(ctx context.Context, in *invocation) error {
 
 	fmt.Fprintf(in.stdout, "%s: %d new, %d removed, %d unchanged.",
 		current.Department.Name, len(added), len(removed), len(parsed.Shifts)-len(added))
-	if parsed.Stays != "" {
-		fmt.Fprint(in.stdout, " ", parsed.Stays)
-	}
-	if parsed.Over > 0 {
-		fmt.Fprintf(in.stdout, " Past shifts skipped: %d.", parsed.Over)
+	if notes := parsed.Notes(); notes != "" {
+		fmt.Fprint(in.stdout, " ", notes)
 	}
 	if f.dryRun {
 		fmt.Fprint(in.stdout, " Nothing has been changed yet.")

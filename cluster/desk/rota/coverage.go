@@ -84,7 +84,12 @@ func expandRange(rd desk.Reader, department string, first, last desk.Day) (*desk
 		return nil, err
 	}
 	transition := slices.DeleteFunc(slices.Clone(stored.Shifts), func(s desk.ShiftInterval) bool { return s.Staff != "" })
-	out.Shifts = slices.Concat([]desk.ShiftInterval{{}}, transition, hoursOutsideRota(schedule.Shifts, zone, out.Open))
+
+	// Archived shifts were the rota of their own days, but not of those until the active ones begin.
+	archived := slices.DeleteFunc(slices.Clone(schedule.Shifts), func(s desk.Shift) bool { return !s.Archived })
+	outside := hoursOutsideRota(desk.ActiveShifts(schedule.Shifts), zone, out.Open)
+	outside = hoursOutsideRota(archived, zone, outside)
+	out.Shifts = slices.Concat([]desk.ShiftInterval{{}}, transition, forAllStaff(outside))
 
 	occurrences, err := WorkedOccurrences(rd, d, schedule.Shifts, first, last)
 	for _, o := range occurrences {

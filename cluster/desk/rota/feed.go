@@ -14,8 +14,8 @@ import (
 
 // The days before and after today that a calendar feed covers.
 const (
-	feedBefore = 14
-	feedAfter  = 56
+	FeedDaysBefore = 14
+	feedAfter      = 56
 )
 
 // CalendarFeed returns an iCalendar (RFC 5545) feed of an account's shifts in all departments visible to r,
@@ -39,7 +39,7 @@ func CalendarFeed(r desk.Reader, account, name, host string, now time.Time) (str
 		}
 
 		today := Today(*d, now)
-		occurrences, err := WorkedOccurrences(r, *d, all.Shifts, today-feedBefore, today+feedAfter)
+		occurrences, err := WorkedOccurrences(r, *d, all.Shifts, today-FeedDaysBefore, today+feedAfter)
 		if err != nil {
 			continue // unknown time zone; the rota page reports it
 		}

@@ -78,7 +78,7 @@ func Preview(rd desk.Reader, d desk.Department, shifts []desk.Shift, now time.Ti
 		from = next
 	}
 
-	err = out.addFirstWeek(rd, d, shifts, Today(d, now))
+	err = out.addFirstWeek(rd, d, desk.ActiveShifts(shifts), Today(d, now))
 	return out, err
 }
 
@@ -111,11 +111,7 @@ func onDuty(calendar *desk.Calendar) []desk.ShiftInterval {
 	if len(calendar.Shifts) > 0 {
 		return calendar.Shifts
 	}
-	out := make([]desk.ShiftInterval, len(calendar.Open))
-	for i, open := range calendar.Open {
-		out[i].Interval = open
-	}
-	return out
+	return forAllStaff(calendar.Open)
 }
 
 // membersOnDuty is like onDuty, but replaces each interval for all staff with one for each member of

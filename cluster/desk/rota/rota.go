@@ -45,13 +45,16 @@ func Expand(d desk.Department, special []SpecialHours, shifts []desk.Shift, now 
 	}
 
 	calendar := desk.Calendar{Department: d.ID, Open: merge(open)}
+	shifts = desk.ActiveShifts(shifts)
 	if len(shifts) > 0 {
 		today := desk.DayOf(now.In(zone))
 		occurrences, err := OpenOccurrences(d, special, shifts, today-1, today+7*CalendarWeeks)
 		if err != nil {
 			return calendar, err
 		}
-		calendar.Shifts = shiftIntervals(occurrences, hoursOutsideRota(shifts, zone, calendar.Open), desk.TimeOf(now))
+
+		outside := hoursOutsideRota(shifts, zone, calendar.Open)
+		calendar.Shifts = shiftIntervals(occurrences, forAllStaff(outside), desk.TimeOf(now))
 		calendar.Days = daysOff(d, special, shifts, occurrences, now.In(zone))
 	}
 
@@ -101,7 +104,11 @@ func shiftIntervals(occurrences []Occurrence, all []desk.ShiftInterval, now desk
 
 // hoursOutsideRota returns the opening hours before the rota's first day and after its last, during
 // which all staff are on duty.
-func hoursOutsideRota(shifts []desk.Shift, zone *time.Location, open []desk.Interval) []desk.ShiftInterval {
+func hoursOutsideRota(shifts []desk.Shift, zone *time.Location, open []desk.Interval) []desk.Interval {
+	if len(shifts) == 0 {
+		return open
+	}
+
 	first, last := Span(shifts)
 	from := desk.TimeOf(WallTime(zone, first, 0))
 	until := desk.Time(math.MaxInt64)
@@ -109,15 +116,23 @@ func hoursOutsideRota(shifts []desk.Shift, zone *time.Location, open []desk.Inte
 		until = desk.TimeOf(WallTime(zone, last+1, 0))
 	}
 
-	var out []desk.ShiftInterval
+	var out []desk.Interval
 	for _, i := range open {
 		for _, part := range []desk.Interval{{From: i.From, To: min(i.To, from)}, {From: max(i.From, until), To: i.To}} {
 			if part.From < part.To {
-				out = append(out, desk.ShiftInterval{Interval: part})
+				out = append(out, part)
 			}
 		}
 	}
 
+	return out
+}
+
+// forAllStaff returns a shift of all staff for each interval.
+func forAllStaff(intervals []desk.Interval) (out []desk.ShiftInterval) {
+	for _, i := range intervals {
+		out = append(out, desk.ShiftInterval{Interval: i})
+	}
 	return out
 }
 

@@ -30,7 +30,7 @@ var argumentsSince = map[string]uint64{
 	"mail test":        17,
 	"patrons clear":    17,
 	"patrons remove":   17,
-	"rota set":         17,
+	"rota set":         18,
 	"sms set":          17,
 	"staff address":    17,
 	"staff set":        17,

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"time"
 
 	"refdesk/cluster/desk"
 )
@@ -14,16 +15,20 @@ import (
 // maxFoldedGap is the longest break in a folded series, in days. Each week of it costs an exception.
 const maxFoldedGap = 12 * 7
 
-// fit folds the kept and imported shifts if they exceed a rota's limits, and fails if they still do. The
-// two are folded separately, kept ones first, so that repeating the import gives the same rota.
-func (imp *importer) fit(department string, staff []*desk.Staff) error {
-	r := desk.Rota{Department: department, Version: math.MaxUint16, At: desk.TimeOf(imp.now)}
+// emptyRota returns a rota without shifts whose other fields are as large as they can be when it is saved.
+func emptyRota(department string, staff []*desk.Staff, now time.Time) desk.Rota {
+	r := desk.Rota{Department: department, Version: math.MaxUint16, At: desk.TimeOf(now)}
 	for _, s := range staff { // any of them may save it
 		if len(s.Account) > len(r.By) {
 			r.By = s.Account
 		}
 	}
+	return r
+}
 
+// fit folds the kept and imported shifts if they exceed a rota's limits, and fails if they still do. The
+// two are folded separately, kept ones first, so that repeating the import gives the same rota.
+func (imp *importer) fit(r desk.Rota) error {
 	fits := func() bool {
 		r.Shifts = imp.out.Rota()
 		return r.WithinLimits()

@@ -3,6 +3,7 @@
 package rotafile
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math/bits"
@@ -99,6 +100,10 @@ func GridDate(heading, rowDate string, order rota.DateOrder) (date, warning stri
 		return rota.FormatISODate(day), "", nil
 	}
 
+	if err := checkYear(heading); err != nil {
+		return "", "", err
+	}
+
 	weekdays, err := rota.ParseWeekdays(heading)
 	if err != nil || bits.OnesCount8(weekdays) != 1 {
 		return "", "", errors.New("the heading is neither a weekday nor a date with a year; write it as Monday or 2026-12-24")
@@ -109,7 +114,7 @@ func GridDate(heading, rowDate string, order rota.DateOrder) (date, warning stri
 
 	first, err := rota.ParseDateInOrder(rowDate, order)
 	if err != nil {
-		return "", "", err
+		return "", "", cmp.Or(checkYear(rowDate), err)
 	}
 
 	offset := (bits.TrailingZeros8(weekdays) - int(rota.DateOf(first).Weekday()) + 7) % 7

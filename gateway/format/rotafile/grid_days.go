@@ -77,6 +77,20 @@ func isDateLabel(text string) bool {
 	return numericDay.MatchString(rest) || (hasNames && dayAndYear.MatchString(rest))
 }
 
+// dayAndMonth matches a folded date such as 01-feb, 1 févr. or feb 1.
+var dayAndMonth = regexp.MustCompile(`^(?:\d\d?[ ./-]+(\pL+)\.?|(\pL+)[ ./-]+\d\d?)$`)
+
+// checkYear returns an error if text is a day and a month's name. Excel's CSV has that for a date that
+// was typed without a year.
+func checkYear(text string) error {
+	m := dayAndMonth.FindStringSubmatch(textutil.Fold(truncate(text)))
+	if m == nil || rota.MonthNamed(m[1]+m[2]) == 0 {
+		return nil
+	}
+	return fmt.Errorf("the year is missing in «%s»; if Excel saved this as CSV, import the workbook (.xlsx), which has the year, "+
+		"or else write the date as 2026-12-24", truncate(text))
+}
+
 // isSameDate reports whether a date, whose year is optional, is that of a heading in either date order.
 func isSameDate(heading, date string) bool {
 	for _, order := range []rota.DateOrder{rota.DayFirst, rota.MonthFirst} {

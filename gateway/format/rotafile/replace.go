@@ -3,8 +3,10 @@
 package rotafile
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
+	"sort"
 	"strings"
 
 	"refdesk/cluster/desk"
@@ -30,21 +32,36 @@ func (in Imported) Changes() (added, removed []string) {
 	return rota.DiffShifts(in.replaced, in.Shifts)
 }
 
+// Notes describes the stored shifts that stay and the file's past shifts in sentences, or returns "".
+func (in Imported) Notes() string {
+	if in.Over == 0 {
+		return in.Stays
+	}
+	return strings.TrimSpace(fmt.Sprintf("%s Past shifts skipped: %d.", in.Stays, in.Over))
+}
+
 // replace decides which stored shifts stay beside those of the file, and fits both into a rota.
 func (imp *importer) replace(d desk.Department, staff []*desk.Staff, o ImportOptions) error {
 	if len(imp.out.Shifts) == 0 {
 		return nil
 	}
 
+	stored := o.Current
+	o.Current = desk.ActiveShifts(stored)
 	imp.askAboutEarlierShifts(o.Current)
 
 	_, last := rota.Span(imp.out.Shifts)
 	keepsLater := last != 0 && imp.askAboutLaterShifts(d, o, last) == keepLater
 
-	var earlier, later []desk.Shift
+	// The file's past rows are skipped, so they replace nothing.
+	fileBegins, _ := rota.Span(imp.out.Shifts)
+	endedBefore := min(fileBegins, imp.today)
+
+	var earlier, later, ended []desk.Shift
 	shortened := 0
-	for _, shift := range o.Current {
-		before, staysBefore := imp.partBefore(shift, imp.first)
+	for _, shift := range stored {
+		before, staysBefore := partBefore(shift, imp.first)
+		staysBefore = staysBefore && !imp.hasEnded(before)
 		if staysBefore {
 			earlier = append(earlier, before)
 		}
@@ -59,16 +76,27 @@ func (imp *importer) replace(d desk.Department, staff []*desk.Staff, o ImportOpt
 				later = append(later, after)
 			}
 		}
-		if !staysBefore && !staysAfter {
+
+		past, archives := partBefore(shift, endedBefore)
+		archives = archives && o.KeepEnded && !staysBefore && past.Last+rota.FeedDaysBefore >= imp.today
+		if archives {
+			past.Archived = true
+			ended = append(ended, past)
+		}
+
+		archivesAll := archives && past.Last == shift.Last
+		if !staysBefore && !staysAfter && !archivesAll {
 			imp.out.replaced = append(imp.out.replaced, shift)
 		}
 	}
 
 	imp.out.Kept = slices.Concat(earlier, later)
 	imp.out.Stays = describeKept(imp.first, last, len(earlier), shortened, len(later))
-	if err := imp.fit(d.ID, staff); err != nil {
+	empty := emptyRota(d.ID, staff, imp.now)
+	if err := imp.fit(empty); err != nil {
 		return err
 	}
+	imp.archive(empty, ended)
 
 	if added, _ := imp.out.Changes(); len(earlier) > 0 && len(added) > 0 {
 		imp.askAboutGap(d, o.Special, earlier)
@@ -76,8 +104,35 @@ func (imp *importer) replace(d desk.Department, staff []*desk.Staff, o ImportOpt
 	return nil
 }
 
-// partBefore returns what is left of a shift before a day, unless that has ended.
-func (imp *importer) partBefore(shift desk.Shift, day desk.Day) (part desk.Shift, ok bool) {
+// spareShifts is the room that ended shifts leave in a rota, for swaps and new shifts.
+const spareShifts = 50
+
+// archive keeps as many ended shifts as r has room for beside the others, the latest first.
+func (imp *importer) archive(r desk.Rota, ended []desk.Shift) {
+	slices.SortStableFunc(ended, func(a, b desk.Shift) int { return cmp.Compare(a.Last, b.Last) })
+	dropped := sort.Search(len(ended), func(i int) bool {
+		spare := slices.Repeat(ended[len(ended)-1:], spareShifts)
+		r.Shifts = slices.Concat(ended[i:], imp.out.Rota(), spare)
+		return r.WithinLimits()
+	})
+
+	if dropped > 0 {
+		imp.out.Warn(0, "past shifts that the rota has no room to keep: %d", dropped)
+	}
+	if dropped < len(ended) {
+		imp.out.Kept = slices.Concat(ended[dropped:], imp.out.Kept)
+		imp.out.Stays = strings.TrimSpace(fmt.Sprintf("%s Past shifts that stay: %d.", imp.out.Stays, len(ended)-dropped))
+	}
+}
+
+// hasEnded reports whether a shift that has a last day is over.
+func (imp *importer) hasEnded(shift desk.Shift) bool {
+	runsOvernight := shift.On(shift.Last) && rota.WallTime(imp.zone, shift.Last, shift.To).After(imp.now)
+	return shift.Archived || (shift.Last < imp.today && !runsOvernight)
+}
+
+// partBefore returns what is left of a shift before a day.
+func partBefore(shift desk.Shift, day desk.Day) (part desk.Shift, ok bool) {
 	if shift.First >= day {
 		return part, false
 	}
@@ -88,9 +143,8 @@ func (imp *importer) partBefore(shift desk.Shift, day desk.Day) (part desk.Shift
 		part.Except = exceptionsWithin(part)
 	}
 
-	runsOvernight := part.On(part.Last) && rota.WallTime(imp.zone, part.Last, part.To).After(imp.now)
 	isEmpty := part.First == part.Last && !part.On(part.First)
-	return part, !isEmpty && (part.Last >= imp.today || runsOvernight)
+	return part, !isEmpty
 }
 
 // partAfter returns what is left of a shift after a day. A series restarts on one of its own dates, which

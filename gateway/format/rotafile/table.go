@@ -395,12 +395,15 @@ func (imp *importer) toISODates(cell string) (string, error) {
 	if d, err := rota.ParseDateInOrder(cell, imp.order); err == nil {
 		return rota.FormatISODate(d), nil
 	}
+	if err := checkYear(cell); err != nil {
+		return "", err
+	}
 
 	var out []string
 	for one := range strings.FieldsFuncSeq(cell, func(r rune) bool { return r == ' ' || r == ',' || r == ';' }) {
 		d, err := rota.ParseDateInOrder(one, imp.order)
 		if err != nil {
-			return "", err
+			return "", cmp.Or(checkYear(one), err)
 		}
 		out = append(out, rota.FormatISODate(d))
 	}

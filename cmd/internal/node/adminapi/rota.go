@@ -22,6 +22,7 @@ type RotaResult struct {
 	Rota       desk.Rota
 	Staff      []*desk.Staff
 	Special    []rota.SpecialHours
+	KeepEnded  bool // see rotafile.ImportOptions
 }
 
 // getRota returns the rota of a department.
@@ -45,6 +46,7 @@ func (s *Server) getRota(ctx context.Context, a RotaArgs) (out RotaResult, err e
 			return err
 		}
 		out = RotaResult{Department: *d, Rota: *all, Staff: r.StaffList(), Special: rota.SpecialHoursOf(r, d.ID)}
+		out.KeepEnded = r.CanArchiveShifts()
 		return nil
 	})
 

@@ -139,10 +139,12 @@ func (f *shiftForm) apply(r *http.Request, schedule *desk.Rota) (shifts []desk.S
 	if f.Index == "" {
 		shifts = append(shifts, shift)
 	} else {
-		if old := shifts[index]; old.From == shift.From && old.To == shift.To {
+		old := shifts[index]
+		if old.From == shift.From && old.To == shift.To {
 			f.warning = ""
 			f.nightErr = nil
 		}
+		shift.Archived = old.Archived && shift.Last != 0 && shift.Last <= old.Last
 		shifts[index] = shift
 	}
 	return shifts, shiftSavedMessage(&shift), cmp.Or(err, f.nightErr)
@@ -188,6 +190,7 @@ func (p *Pages) readRotaFile(
 			Review:    r.PostFormValue("review") != "",
 			Current:   schedule.Shifts,
 			Special:   rota.SpecialHoursOf(rd, dept.ID),
+			KeepEnded: rd.CanArchiveShifts(),
 		}
 		imported, parseErr = rotafile.Import(data, *dept, rd.StaffList(), p.Config.Now(), o)
 		if choices, added := form.WithPresetEncoding(form.ReadMapping(r), parseErr); added {
@@ -222,7 +225,7 @@ func (p *Pages) readRotaFile(
 func summarizeRotaImport(imported rotafile.Imported) string {
 	added, gone := imported.Changes()
 	counts := fmt.Sprintf("%d added, %d removed, %d unchanged.", len(added), len(gone), len(imported.Shifts)-len(added))
-	return strings.TrimSpace(counts + " " + imported.Stays)
+	return strings.TrimSpace(counts + " " + imported.Notes())
 }
 
 // rotaFields alternates the keys and labels of the fields in rotafile.Headings.
