@@ -14,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/emersion/go-imap/v2"
 	"github.com/emersion/go-imap/v2/imapserver"
 	"github.com/emersion/go-imap/v2/imapserver/imapmemserver"
 
@@ -48,6 +49,7 @@ func imapFault(d *monitoredDesk) fault {
 	mailboxes := imapmemserver.New()
 	mailboxes.AddUser(user)
 	server := imapserver.New(&imapserver.Options{
+		Caps:         imap.CapSet{imap.CapIMAP4rev1: {}, imap.CapUIDPlus: {}}, // the sweep fails without UIDPLUS
 		InsecureAuth: true,
 		NewSession: func(*imapserver.Conn) (imapserver.Session, *imapserver.GreetingData, error) {
 			return mailboxes.NewSession(), nil, nil
