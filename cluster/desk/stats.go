@@ -66,7 +66,7 @@ type Stats struct {
 	Departments map[string]*StatsTally
 	Days        map[DepartmentDay]*StatsTally
 	Tags        map[string]*StatsTally
-	Choices     map[FieldValue]int // count per value of multiple-choice custom fields, such as READ scores
+	Choices     map[FieldValue]*StatsTally // by option of the multiple-choice custom fields, such as READ scores
 }
 
 // DepartmentDay is the key of Stats.Days.
@@ -86,7 +86,7 @@ func (r Reader) Stats(f StatsFilter) *Stats {
 		Departments: map[string]*StatsTally{},
 		Days:        map[DepartmentDay]*StatsTally{},
 		Tags:        map[string]*StatsTally{},
-		Choices:     map[FieldValue]int{},
+		Choices:     map[FieldValue]*StatsTally{},
 	}
 
 	departments := map[string]*Department{}
@@ -105,7 +105,7 @@ func (r Reader) Stats(f StatsFilter) *Stats {
 }
 
 // add calls count on every tally that a chat or ticket belongs to.
-func (x *Stats) add(f StatsFilter, at Time, department string, tags []string, count func(*StatsTally)) {
+func (x *Stats) add(f StatsFilter, at Time, department string, tags []string, choices []FieldValue, count func(*StatsTally)) {
 	when := at.Std().In(f.Zone)
 	layout := time.DateOnly
 	if f.Monthly {
@@ -124,6 +124,19 @@ func (x *Stats) add(f StatsFilter, at Time, department string, tags []string, co
 	for _, t := range tags {
 		count(tallyFor(x.Tags, t))
 	}
+	for _, c := range choices {
+		count(tallyFor(x.Choices, c))
+	}
+}
+
+// currentChoices returns the values of multiple-choice fields, under the current names of their options.
+func (d *Department) currentChoices(values []FieldValue) (choices []FieldValue) {
+	for _, v := range values {
+		if option, ok := d.Choice(v); ok {
+			choices = append(choices, FieldValue{Name: v.Name, Value: option})
+		}
+	}
+	return choices
 }
 
 func tallyFor[K comparable](all map[K]*StatsTally, name K) *StatsTally {
@@ -144,7 +157,7 @@ func (f StatsFilter) matchesDepartment(department string) bool {
 }
 
 func (x *Stats) addChat(f StatsFilter, chat *Chat, stats ChatStats, d *Department) {
-	x.add(f, chat.Opened, chat.Department, d.CurrentTags(chat.Tags), func(t *StatsTally) {
+	x.add(f, chat.Opened, chat.Department, d.CurrentTags(chat.Tags), d.currentChoices(chat.Fields), func(t *StatsTally) {
 		t.Chats++
 		if stats.Missed {
 			t.Missed++
@@ -157,16 +170,10 @@ func (x *Stats) addChat(f StatsFilter, chat *Chat, stats ChatStats, d *Departmen
 			t.Stars += chat.Score
 		}
 	})
-
-	for _, c := range chat.Fields {
-		if option, ok := d.Choice(c); ok {
-			x.Choices[FieldValue{Name: c.Name, Value: option}]++
-		}
-	}
 }
 
 func (x *Stats) addTicket(f StatsFilter, ticket *Ticket, stats TicketStats, d *Department) {
-	x.add(f, ticket.Opened, ticket.Department, d.CurrentTags(ticket.Tags), func(t *StatsTally) {
+	x.add(f, ticket.Opened, ticket.Department, d.CurrentTags(ticket.Tags), d.currentChoices(ticket.Fields), func(t *StatsTally) {
 		t.Tickets++
 		if ticket.State != TicketClosed {
 			t.Open++

@@ -110,11 +110,7 @@ func (s *questionScan) report(q *QuestionStats, fields []FieldValue) error {
 
 	d := s.departments[q.Department]
 	q.Tags = d.CurrentTags(q.Tags)
-	for _, f := range fields {
-		if option, ok := d.Choice(f); ok {
-			q.Choices = append(q.Choices, FieldValue{Name: f.Name, Value: option})
-		}
-	}
+	q.Choices = d.currentChoices(fields)
 
 	q.ReadLevel = cmp.Or(d.readLevelOf(fields), q.ReadLevel)
 	class := d.classOf(q.ReadLevel, q.Tags)

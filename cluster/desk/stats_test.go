@@ -77,7 +77,7 @@ func TestStats(t *testing.T) {
 	if age, _ := x.All.Age(50); age < 24*time.Hour {
 		t.Errorf("the ticket is %v old", age)
 	}
-	if len(x.Choices) != 1 || x.Choices[desk.FieldValue{Name: "read", Value: "2"}] != 1 {
+	if len(x.Choices) != 1 || x.Choices[desk.FieldValue{Name: "read", Value: "2"}].Chats != 1 {
 		t.Errorf("choices: %v", x.Choices)
 	}
 	day := desktest.Start.Std().Format(time.DateOnly)

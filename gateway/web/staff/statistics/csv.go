@@ -123,7 +123,7 @@ func (p *Pages) sendCombinedStats(
 
 	err := p.ViewStats(r, who.Actor, func(rd desk.Reader) error {
 		x := rd.Stats(f)
-		choices, err := choiceRecords(rd, x.Choices, len(records[0]))
+		choices, err := choiceRecords(rd, x.Choices, records[0])
 		records = slices.Concat(records,
 			[][]string{tallyCells("All", query.From+" to "+query.To, &x.All)},
 			timeRecords(x, query.Period),
@@ -174,8 +174,9 @@ func recordsByVolume(by string, groups map[string]*desk.StatsTally, name func(st
 	return records
 }
 
-// choiceRecords returns the number of chats for each field and option, sorted and padded to width.
-func choiceRecords(rd desk.Reader, choices map[desk.FieldValue]int, width int) (records [][]string, _ error) {
+// choiceRecords returns the number of chats and of tickets for each field and option, sorted. The other
+// columns of the header are empty.
+func choiceRecords(rd desk.Reader, choices map[desk.FieldValue]*desk.StatsTally, header []string) (records [][]string, _ error) {
 	titles := map[string]string{}
 	for _, v := range statsDepartments(rd) {
 		d, err := rd.Department(v.ID)
@@ -187,11 +188,12 @@ func choiceRecords(rd desk.Reader, choices map[desk.FieldValue]int, width int) (
 		}
 	}
 
-	for f, n := range choices {
-		record := make([]string, width)
+	for f, t := range choices {
+		record := make([]string, len(header))
 		record[0] = sheet.EscapeFormulas(cmp.Or(titles[f.Name], f.Name))
 		record[1] = sheet.EscapeFormulas(f.Value)
-		record[2] = strconv.Itoa(n)
+		record[slices.Index(header, "Chats")] = strconv.Itoa(t.Chats)
+		record[slices.Index(header, "Tickets")] = strconv.Itoa(t.Tickets)
 		records = append(records, record)
 	}
 
