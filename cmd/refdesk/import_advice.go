@@ -5,6 +5,7 @@ package main
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"refdesk/cluster/desk"
 	"refdesk/cmd/internal/node/adminapi"
@@ -24,6 +25,25 @@ func (in *invocation) printColumnAdvice(f fileFlags, r sheet.Report, canUndo boo
 	}
 	fmt.Fprintf(in.stderr, "to keep an ignored column, %s --map %q (fields: %s)\n",
 		retryAdvice(canUndo), heading+"=FIELD", fieldList(f.names))
+}
+
+// columnChoiceHint returns the flags that map the columns that stop an import, and those that ignore them.
+func columnChoiceHint(r sheet.Report) string {
+	headings := r.ColumnsToChoose()
+	mapTo := func(field string) string {
+		var flags []string
+		for _, heading := range headings {
+			flags = append(flags, "--map "+quoteChoice(heading+"="+field))
+		}
+		return strings.Join(flags, " ")
+	}
+
+	if len(headings) == 1 {
+		return fmt.Sprintf(" add %s or %s", mapTo(r.LikelyField(r.MustChoose)), mapTo(""))
+	}
+
+	// Only a tally has several.
+	return fmt.Sprintf("\n  if the headings are topics, add %s\n  to ignore them, add %s", mapTo(sheet.TopicHeading), mapTo(""))
 }
 
 // printKindAdvice says how to override the choice between chats and tickets, unless the file states it.

@@ -251,7 +251,7 @@ func (f fileFlags) withMappingHint(err error, r sheet.Report) error {
 	case errors.Is(err, sheet.ErrOpenQuestions):
 		return doubtsError(r.OpenDoubts())
 	case r.MustChoose != "":
-		return fmt.Errorf("%w: add --map %q or --map %q", err, r.MustChoose+"="+r.LikelyField(r.MustChoose), r.MustChoose+"=")
+		return fmt.Errorf("%w:%s", err, columnChoiceHint(r))
 	case r.MissingField != "":
 		return fmt.Errorf("%w; if the file has no such column, add one headed %q; to map a column, add --map \"HEADING=FIELD\" (fields: %s)",
 			err, r.MissingField, fieldList(f.names))

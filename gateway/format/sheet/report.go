@@ -28,6 +28,7 @@ type Report struct {
 	EncodingQuestion *EncodingQuestion `json:"-"`
 
 	// MustChoose is the heading of an Undecided column that stops the import until it is mapped or ignored.
+	// So do the other columns of its question; see ColumnsToChoose.
 	MustChoose string
 
 	// MissingField is a required field that has no column. Its name is also a recognised heading.

@@ -21,14 +21,19 @@ func (r *Report) NeedsColumnReview(overrides Overrides) bool {
 	return len(r.Undecided) > 0 || slices.ContainsFunc(r.UnmappedColumns(overrides), unknown)
 }
 
+// ColumnsToChoose returns the headings of the columns that stop the import until they are mapped or ignored.
+func (r *Report) ColumnsToChoose() []string { return r.questionAbout(r.MustChoose).Headings }
+
 // LikelyField returns the field that an ignored column may hold, or "".
-func (r *Report) LikelyField(heading string) string {
+func (r *Report) LikelyField(heading string) string { return r.questionAbout(heading).Field }
+
+func (r *Report) questionAbout(heading string) ColumnQuestion {
 	for _, q := range r.Undecided {
 		if slices.Contains(q.Headings, heading) {
-			return q.Field
+			return q
 		}
 	}
-	return ""
+	return ColumnQuestion{}
 }
 
 // NeedsChoice reports whether the value is neither well known nor mapped by the user.

@@ -80,7 +80,7 @@ func TestQuestionLayouts(t *testing.T) {
 	for text, want := range map[string]string{
 		"Set,Date,Item,Value\n1,A,Who,Pupil\n1,A,Need,Maps\n2,B,Who,Guest\n2,B,Need,Fees\n": "one row for each field",
 		"Date,Item,Value\nA,Contact type,Phone\nA,Topic,Maps\n":                             "one row for each field",
-		"Date,Visitors\nA,14\nB,3\n":                                                        "map it to count",
+		"Date,Visitors\nA,14\nB,3\n":                                                        `map it to "count"`,
 		"Date,Count\nA,many\n":                                                              "not a number of questions",
 		"Date,Count\nA,999999\n":                                                            "over 100000",
 		"Date,Who\nA,Pupil\nA,Guest\nB,Pupil\nB,Guest\n":                                    "<nil> 4 ",

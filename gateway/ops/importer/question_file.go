@@ -167,7 +167,7 @@ func (f *questionFile) open(body io.Reader, overrides sheet.Overrides) (*sheet.T
 	if t.Has("read") && f.department.ReadScaleField() == nil {
 		f.Warn(0, "READ scores are not imported; to keep them, first add the READ scale to %s", f.department.Name)
 	}
-	return t, f.checkLayout(t)
+	return t, f.checkLayout(t, overrides)
 }
 
 // checkDateColumn returns an error unless a column or a grid's headings can supply the dates.

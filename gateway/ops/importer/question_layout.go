@@ -33,8 +33,8 @@ var (
 	smallNumber = regexp.MustCompile(`^\d{0,3}$`)
 )
 
-// checkLayout refuses or warns about files in which a row is not one question.
-func (f *questionFile) checkLayout(t *sheet.Table) error {
+// checkLayout refuses files in which a row may not be one question.
+func (f *questionFile) checkLayout(t *sheet.Table, overrides sheet.Overrides) error {
 	for i, heading := range t.Heads {
 		if field := t.FieldOf(i); field != "" || (heading != "" && len(f.layout) < maxLayoutColumns) {
 			f.layout = append(f.layout, layoutColumn{index: i, heading: heading, hash: shortHash(heading), field: field})
@@ -77,7 +77,7 @@ func (f *questionFile) checkLayout(t *sheet.Table) error {
 	}
 
 	if exceedsOne {
-		f.adviseOnCounts(counts)
+		return f.requireCountChoice(counts, overrides)
 	}
 	return nil
 }

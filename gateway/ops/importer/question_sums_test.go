@@ -98,14 +98,14 @@ func TestAnswersAboutSums(t *testing.T) {
 
 func TestTallyAdviceListsColumnOfOnes(t *testing.T) {
 	for file, want := range map[string]string{
-		"Date,Maps,Fees,Rooms\n2026-06-01,6,1,2\n2026-06-02,3,1,2": "«Maps», «Fees», «Rooms»",
-		"Date,Maps,Fees,Rooms\n2026-06-01,6,1,\n2026-06-02,3,,":    "«Maps», «Fees»",
+		"Date,Maps,Fees,Rooms\n2026-06-01,6,1,2\n2026-06-02,3,1,2": "Maps Fees Rooms",
+		"Date,Maps,Fees,Rooms\n2026-06-01,6,1,\n2026-06-02,3,,":    "Maps Fees",
 		"Date,Maps,Fees\n2026-06-01,1,\n2026-06-02,,1":             "",
 	} {
 		d := newReimportDesk(t, desk.Level)
-		_, rest, _ := strings.Cut(fmt.Sprint(d.plan(desk.ImportedQuestions, file).Remarks), "each column of counts (")
-		if got, _, _ := strings.Cut(rest, ")"); got != want {
-			t.Errorf("%q: got %q, want %q", file, got, want)
+		p, err := d.Plan(t.Context(), desk.ImportedQuestions, &File{Import: desk.Import{At: d.store.Now()}, Body: strings.NewReader(file)})
+		if got := strings.Join(p.ColumnsToChoose(), " "); got != want || (err == nil) != (want == "") {
+			t.Errorf("%q: got %q and %v, want %q", file, got, err, want)
 		}
 	}
 }

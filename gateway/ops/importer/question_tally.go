@@ -154,27 +154,37 @@ func countIn(cell string) int {
 	return n
 }
 
-// adviseOnCounts says how to count the unmapped columns of numbers.
-func (f *questionFile) adviseOnCounts(headings []string) {
-	if len(headings) == 0 {
-		return
-	}
-	if len(headings) == 1 {
-		f.Warn(0, "each row counts as one question; if «%.60s» is a number of questions, map it to count", headings[0])
-		return
-	}
-
+// requireCountChoice refuses a file until the user has mapped or ignored the unmapped columns of numbers
+// with these headings. A total next to its parts needs no choice.
+func (f *questionFile) requireCountChoice(headings []string, overrides sheet.Overrides) error {
 	parts := slices.DeleteFunc(slices.Clone(headings), isTotalHeading)
-	totals := "totals"
 	if len(parts) == 0 {
 		parts = headings
-	} else if i := slices.IndexFunc(headings, isTotalHeading); i >= 0 {
-		totals = fmt.Sprintf("«%s»", headings[i])
 	}
 
-	f.Warn(0, "each row counts as one question; if this is a tally sheet, map each column of counts («%.600s») to %q, %q, %q or %q, "+
-		"whichever its heading is, and leave %s ignored",
-		strings.Join(parts, "», «"), sheet.TopicHeading, sheet.ChannelHeading, sheet.TimeHeading, sheet.DayHeading, totals)
+	var open []string
+	for _, heading := range parts {
+		_, ignored := overrides[sheet.Key(heading)]
+		switch {
+		case sheet.Key(heading) == "": // such as "#", which can be neither mapped nor ignored
+			f.Warn(0, "each row counts as one question; if «%.60s» is a number of questions, change that heading to Count", heading)
+		case !ignored && !slices.Contains(open, heading):
+			open = append(open, heading)
+		}
+	}
+	if len(open) == 0 {
+		return nil
+	}
+
+	f.MustChoose = open[0]
+	f.Undecided = slices.Insert(f.Undecided, 0, sheet.ColumnQuestion{Field: "count", Headings: open})
+	if len(open) == 1 {
+		return fmt.Errorf("the column «%.60s» may hold numbers of questions; map it to \"count\", "+
+			"or choose to ignore it, which counts each row as one question", open[0])
+	}
+	return fmt.Errorf("the columns «%.600s» may hold numbers of questions; map each to %q, %q, %q or %q, whichever its heading is, "+
+		"or choose to ignore them, which counts each row as one question",
+		strings.Join(open, "», «"), sheet.TopicHeading, sheet.ChannelHeading, sheet.TimeHeading, sheet.DayHeading)
 }
 
 // timestamp returns when a row's questions were asked, for rota.ParseTimestamp. In a grid, a time range

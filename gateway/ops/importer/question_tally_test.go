@@ -21,7 +21,7 @@ const (
 func TestTallySheets(t *testing.T) {
 	const byTopic = "01 00:00 desk Fees:1 01 00:00 desk Maps:2 02 00:00 desk Fees:2"
 	for _, tc := range []struct{ file, choices, want, remark string }{
-		{topicTally, "", "01 00:00 desk :1 02 00:00 desk :1", "leave «Total» ignored"},
+		{topicTally, "Maps=;Fees=", "01 00:00 desk :1 02 00:00 desk :1", ""},
 		{topicTally, topicChoices, byTopic, ""},
 		{topicTally, topicChoices + ";Total=count", byTopic, ""},
 		{topicTally, topicChoices + ";Total=topic heading", byTopic, "«Total» is not counted"},

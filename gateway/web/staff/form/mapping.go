@@ -73,7 +73,7 @@ func NewMapping(report *sheet.Report, fields []string, choices []desk.FieldValue
 		column := ColumnChoice{Heading: c.Heading, Examples: report.Examples[c.Heading], Choices: Choices(c.Holds, options...)}
 		_, chosen := overrides[sheet.Key(c.Heading)]
 		column.Undecided = c.Holds == "" && !chosen
-		if c.Heading == report.MustChoose { // so that Ignore is a choice
+		if slices.Contains(report.ColumnsToChoose(), c.Heading) { // so that Ignore is a choice
 			column.Undecided = false
 			column.Choices = Choices(noChoice, append([]string{noChoice, "Choose…"}, options...)...)
 		}

@@ -112,3 +112,19 @@ func TestImportAsksAboutColumnOfSentences(t *testing.T) {
 	lena.PostAndFollow(at, append(fields, "")...).AssertContains(t, http.StatusOK, "Patron: Atlas")
 	lena.PostAndFollow(at, append(fields, "message")...).AssertContains(t, http.StatusOK, "Patron: Do you hold")
 }
+
+func TestTallyNeedsAChoiceForEachColumnOfCounts(t *testing.T) {
+	lena := stafftest.NewLibrary(t).As("lena")
+	at := lena.Upload("/import/questions", "", "t.csv", "Date,Maps,Fees\n2020-03-16,12,9\n2020-03-17,4,6\n", "do", "import").Location()
+	if got := lena.Get(at).Body; strings.Count(got, `value="?" selected`) != 2 || strings.Contains(got, `value="import"`) {
+		t.Fatalf("got %s, want no default for Maps and Fees, and no Import button", got)
+	}
+
+	choose := func(do, maps, fees string) []string {
+		return []string{"do", do, "heading", "Maps", "holds", maps, "heading", "Fees", "holds", fees}
+	}
+	lena.Post(at, choose("import", "?", "?")...).AssertContains(t, http.StatusUnprocessableEntity, "«Maps», «Fees» may hold numbers")
+	lena.Post(at, choose("import", "", "?")...).AssertContains(t, http.StatusUnprocessableEntity, "«Fees» may hold numbers")
+	lena.PostAndFollow(at, choose("try", "", "")...).AssertContains(t, http.StatusOK, "Import 2 questions")
+	lena.Post(at, choose("import", "topic heading", "topic heading")...).AssertContains(t, http.StatusOK, "31 new")
+}
