@@ -64,6 +64,32 @@ func (r Reader) ImportedStartTimes(c *Conversation, id []SourceRef, window time.
 	return slices.Compact(starts)
 }
 
+// ImportedStart describes an imported chat or ticket, without anything about its patron.
+type ImportedStart struct {
+	Number     uint64
+	Department string // that it was imported into
+	Opened     Time
+	Refs       []SourceRef
+	Erased     bool // or redacted
+}
+
+// ImportedStarts returns the imported chats or tickets whose department and start time match, including
+// erased ones. It reads every imported conversation's origin, and omits the departments into which the
+// actor may not import.
+func (r Reader) ImportedStarts(kind ImportKind, matches func(department string, opened Time) bool) (found []ImportedStart) {
+	for o := range each[importOrigin](r.src, Range{}) {
+		if o.Ticket != (kind == ImportedTickets) || !matches(o.Department, o.Opened) || !mayJoinIn(r.src, *r.who, o.Department) {
+			continue
+		}
+
+		erased := o.isRedacted() || isErased(r.src, o.Number)
+		if erased || !o.Partial {
+			found = append(found, ImportedStart{o.Number, o.Department, o.Opened, o.Refs, erased})
+		}
+	}
+	return found
+}
+
 // HasConversation reports whether the desk has, or has erased, a chat or ticket with this number and c's
 // start time. isExport means that c's file is laid out as a desk's export. Otherwise imported conversations
 // don't count, since their numbers often equal their old IDs. It requires the permission to import into

@@ -4,6 +4,7 @@ package conversationfile
 
 import (
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -58,6 +59,8 @@ type Identity struct {
 	Refs    []desk.SourceRef // of its own ID; nil if it has none
 	Letters bool             // the ID has no digit, so Conversation.Refs lacks it
 
+	OnlyDate bool // its start has no time of day
+
 	Number   uint64 // its ID, if that is a number
 	IsExport bool   // the row is laid out as a desk's own export
 }
@@ -75,6 +78,8 @@ func (f *File) IdentityAt(n int) (id Identity) {
 		Subject:    row.Cell("question"),
 	}
 
+	id.OnlyDate = hasOnlyDate(row, f.groups[n].opened)
+
 	kind, cell := f.ownID(row)
 	if sheet.IsScientific(cell) { // a spreadsheet has rounded it
 		return id
@@ -88,6 +93,12 @@ func (f *File) IdentityAt(n int) (id Identity) {
 	}
 	id.Refs = desk.AppendSourceRefs(nil, kind, cell)
 	return id
+}
+
+// HasTimes reports whether any conversation starts at another time than midnight, which is how a
+// spreadsheet may show a bare date.
+func (f *File) HasTimes() bool {
+	return slices.ContainsFunc(f.groups, func(g rowGroup) bool { return !isMidnight(g.opened) })
 }
 
 // ownID returns a row's ID. A column for the other kind of conversation counts only if there is no other.

@@ -3,10 +3,12 @@
 package importer
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/binary"
 	"fmt"
 	"maps"
+	"math"
 	"slices"
 	"strings"
 
@@ -64,6 +66,7 @@ const (
 	repeatPartial          // likewise, but it matches only withLegacyRef
 	repeatExported         // its row is from this desk's own export
 	repeatChanged          // only its ID and start time match
+	repeatSameStart        // it has no ID, and only its department and start time match
 	repeatOtherZone        // its ID and content match, and its start time would in another time zone
 	repeatOtherKind        // its ID and content match, but it was imported as a chat and is now a ticket, or the reverse
 )
@@ -71,6 +74,7 @@ const (
 // differences describes the repeats that the user is asked about.
 var differences = map[repeat]string{
 	repeatChanged:   "with the same ID and start time, but with other content or into another department",
+	repeatSameStart: "with the same department and start time, but with other content",
 	repeatOtherZone: "with the same ID and content, but with times in another time zone",
 	repeatOtherKind: "as the other kind (chats or tickets), with the same ID and content",
 }
@@ -81,7 +85,7 @@ var changedDoubt = sheet.OpenQuestion{ID: "changed", Options: []sheet.Option{
 	{ID: "add", Label: "Add the rows with other content or another department as separate conversations"},
 }}
 
-// addsChanged reports whether the user chose to import the rows that would be repeatChanged.
+// addsChanged reports whether the user chose to import the rows that would be repeatChanged or repeatSameStart.
 func addsChanged(i *desk.Import) bool { return columnOverrides(i).Answer(changedDoubt) == "add" }
 
 // repeats describes the conversations of a file that the desk already has. The Worker skips them.
@@ -89,15 +93,17 @@ type repeats struct {
 	of            []repeat // by conversation
 	asked         []repeat // like of, but before the user's answer
 	count         map[repeat]int
+	byStart       startMatches
 	open, pending int // the unfinished ones, and of those the ones that wait for the patron
 }
 
 // findRepeats checks every conversation of a file.
 func findRepeats(r desk.Reader, f *conversationfile.File, erased erasedRows, addChanged bool) repeats {
 	all := repeats{of: make([]repeat, f.Len()), asked: make([]repeat, f.Len()), count: map[repeat]int{}}
+	all.byStart = findStartMatches(r, f, erased, math.MaxUint64)
 	for n := range f.Len() {
 		id := f.IdentityAt(n)
-		byID := matchID(r, f, n, id, false).repeat
+		byID := cmp.Or(matchID(r, f, n, id, false).repeat, all.byStart.repeatOf(n, false))
 		if byID == notRepeated && len(id.Refs) > 0 && !id.Letters && len(erased) == 0 {
 			continue // a new ID has new content, which saves parsing it
 		}
@@ -116,7 +122,7 @@ func findRepeats(r desk.Reader, f *conversationfile.File, erased erasedRows, add
 		}
 
 		all.asked[n] = all.of[n]
-		if all.of[n] == repeatChanged && addChanged {
+		if addChanged && (all.of[n] == repeatChanged || all.of[n] == repeatSameStart) {
 			all.of[n] = matchID(r, f, n, id, true).repeat
 		}
 		if all.of[n] == notRepeated {
@@ -145,7 +151,10 @@ func (x repeats) changed() (n int) {
 func (x repeats) isNew(n int) bool { return x.of[n] == notRepeated }
 
 // mayPreview is false for the rows that may have text that staff have removed.
-func (x repeats) mayPreview(n int) bool { return x.of[n] != repeatErased && x.of[n] != repeatExported }
+func (x repeats) mayPreview(n int) bool {
+	mayBeErased := x.of[n] == repeatSameStart && x.byStart[n].erased > 0
+	return x.of[n] != repeatErased && x.of[n] != repeatExported && !mayBeErased
+}
 
 // askAboutChanged adds a doubt if the file has changed conversations, since their changes are not imported.
 func (x repeats) askAboutChanged(report *sheet.Report, overrides sheet.Overrides, f *conversationfile.File) {
@@ -176,7 +185,12 @@ func (x repeats) askAboutChanged(report *sheet.Report, overrides sheet.Overrides
 		doubt.Cause = fmt.Sprintf("%d %s, such as the one on line %d, were %s", total, f.Kind, line, difference)
 	}
 
-	if count[repeatChanged] == 0 { // there is nothing to add
+	if erased, row := x.countErasedStarts(); erased > 0 {
+		doubt.Cause += fmt.Sprintf("; staff have erased or redacted %d of those, and adding the rows would bring that text back, "+
+			"as from line %d", erased, f.RowLines(row)[0])
+	}
+
+	if count[repeatChanged]+count[repeatSameStart] == 0 { // there is nothing to add
 		doubt.Options = doubt.Options[:1]
 	}
 	report.Ask(overrides, doubt)

@@ -146,9 +146,17 @@ func (w *Worker) importAll(ctx context.Context, i *desk.Import, f *conversationf
 		return 0, err
 	}
 
+	byStart, err := desk.Get(ctx, w.desk.Store, w.desk.Actor, func(r desk.Reader) startMatches {
+		return findStartMatches(r, f, erased, i.First)
+	})
+	if err != nil {
+		return 0, err
+	}
+
+	addChanged := addsChanged(i)
 	var refusals atomic.Int64
 	err = parallel(ctx, min(f.Len(), int(i.Count)), func(ctx context.Context, n int) error {
-		err := w.importConversation(ctx, i, f, n, erased.contains(f, n))
+		err := w.importConversation(ctx, i, f, n, erased.contains(f, n), byStart.repeatOf(n, addChanged) != notRepeated)
 		refused, ok := errors.AsType[*desk.Error](err)
 		if !ok {
 			return err
@@ -199,8 +207,10 @@ func (w *Worker) isKnownByID(ctx context.Context, i *desk.Import, f *conversatio
 }
 
 // importConversation imports conversation n if it is wanted, resuming after any messages that are already
-// stored. hasErasedRow keeps it out, unless this import has already counted it.
-func (w *Worker) importConversation(ctx context.Context, i *desk.Import, f *conversationfile.File, n int, hasErasedRow bool) error {
+// stored. hasErasedRow keeps it out, unless this import has already counted it. So does knownByStart.
+func (w *Worker) importConversation(
+	ctx context.Context, i *desk.Import, f *conversationfile.File, n int, hasErasedRow, knownByStart bool,
+) error {
 	c, messages := withContentRef(f, n)
 	if legacy := withLegacyRef(f, n, c.Refs[0]); legacy != nil {
 		if wanted, err := w.isWanted(ctx, i, n, legacy); !wanted {
@@ -223,7 +233,7 @@ func (w *Worker) importConversation(ctx context.Context, i *desk.Import, f *conv
 	}
 
 	if stored == 0 {
-		if known, err := w.isKnownByID(ctx, i, f, n, &c); known || err != nil {
+		if known, err := w.isKnownByID(ctx, i, f, n, &c); known || knownByStart || err != nil {
 			return err
 		}
 	}
