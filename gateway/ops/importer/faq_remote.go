@@ -7,11 +7,13 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"net/http"
 	"net/netip"
 	"net/url"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"refdesk/cluster/desk"
@@ -61,6 +63,41 @@ func reuseCopies(q *desk.FAQ) (remote []string) {
 type pictureFailure struct {
 	url string
 	err error
+}
+
+// pictureCopier copies the remote pictures of one import. It is safe for concurrent use.
+type pictureCopier struct {
+	deadline func() time.Time // CopyTimeout after its first call
+
+	mu     sync.Mutex
+	failed map[int][]pictureFailure // by the position of the FAQ in the plan
+}
+
+func newPictureCopier() *pictureCopier {
+	return &pictureCopier{
+		deadline: sync.OnceValue(func() time.Time { return time.Now().Add(CopyTimeout) }),
+		failed:   map[int][]pictureFailure{},
+	}
+}
+
+// copy calls copyPictures for the FAQ at a position in the plan, and records the failures.
+func (c *pictureCopier) copy(ctx context.Context, d *Importer, position int, q *desk.FAQ) {
+	failed := d.copyPictures(ctx, q, c.deadline())
+
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.failed[position] = failed
+}
+
+// failures returns the pictures that were not copied, in the order of the plan.
+func (c *pictureCopier) failures() (all []pictureFailure) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+
+	for _, position := range slices.Sorted(maps.Keys(c.failed)) {
+		all = append(all, c.failed[position]...)
+	}
+	return all
 }
 
 // copyPictures stores the remote pictures of q and makes it use them. Those that fail stay links.

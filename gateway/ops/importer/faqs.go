@@ -52,7 +52,12 @@ func planFAQs(ctx context.Context, d *Importer, f *File) (*Plan, error) {
 			}
 		}
 
-		p.copying = f.CopyPictures && d.Web != nil
+		var copier *pictureCopier
+		if f.CopyPictures && d.Web != nil {
+			copier = newPictureCopier()
+			p.finish = func() { p.reportPictures(copier.failures()) }
+		}
+
 		links := faqfile.NewLinks(slices.Concat(r.FAQsFor(0), faqs))
 		for _, q := range rows {
 			var remaining []string
@@ -61,7 +66,7 @@ func planFAQs(ctx context.Context, d *Importer, f *File) (*Plan, error) {
 				p.Warn(0, "«%.80s» still links to the old site: %.300s", q.Question, link)
 			}
 
-			if err := p.addFAQ(r, f.ID, q.FAQ, q.stored); err != nil {
+			if err := p.addFAQ(r, f.ID, q.FAQ, q.stored, copier); err != nil {
 				return err
 			}
 		}
@@ -86,8 +91,9 @@ func (p *Plan) convertPlainAnswer(row *faqRow) {
 	}
 }
 
-// addFAQ plans the import of one FAQ. old is nil if it is new.
-func (p *Plan) addFAQ(r desk.Reader, importID string, q desk.FAQ, old *desk.FAQ) error {
+// addFAQ plans the import of one FAQ. old is nil if it is new, and copier is nil if remote pictures stay
+// links.
+func (p *Plan) addFAQ(r desk.Reader, importID string, q desk.FAQ, old *desk.FAQ, copier *pictureCopier) error {
 	if q.State == desk.FAQPublished && q.OldID+q.OldURL != "" {
 		p.Redirects++
 	}
@@ -99,13 +105,13 @@ func (p *Plan) addFAQ(r desk.Reader, importID string, q desk.FAQ, old *desk.FAQ)
 	p.Pictures = append(p.Pictures, remote...)
 
 	isNew := old == nil
-	copies := p.copying && len(remote) > 0
+	copies := copier != nil && len(remote) > 0
 	if !isNew && !copies && faqfile.SameContent(*old, q) {
 		p.Same++
 		return nil
 	}
 
-	c := change{name: q.Question, isNew: isNew, access: faqAccess[q.State], pictures: pictures}
+	c := change{name: q.Question, isNew: isNew, access: faqAccess[q.State]}
 	if reason := exceededLimit(&q); reason != "" {
 		p.skipChange(c, reason)
 		return nil
@@ -114,7 +120,15 @@ func (p *Plan) addFAQ(r desk.Reader, importID string, q desk.FAQ, old *desk.FAQ)
 		p.skipChange(c, reason)
 		return nil
 	}
+
+	position := len(p.changes)
 	c.command = faqops.ImportCommand(importID, q)
+	c.prepare = func(ctx context.Context, d *Importer) (desk.Command, error) {
+		if copier != nil {
+			copier.copy(ctx, d, position, &q)
+		}
+		return faqops.ImportCommand(importID, q), d.storePictures(ctx, pictures)
+	}
 
 	row := Row{ID: q.Slug, Cells: []string{q.Question, wording.FirstWords(q.Answer, previewTextLen), string(q.State)}}
 	if !isNew {

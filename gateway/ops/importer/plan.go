@@ -30,12 +30,12 @@ type Plan struct {
 	Pictures           []string // URLs of the FAQ images that are still on other sites
 	Redirects          int      // published FAQs with an old ID or URL
 
-	copying     bool // Apply downloads Pictures
 	describe    func(*Plan) string
 	accessLabel string         // introduces the counts in access
 	access      map[string]int // number of changes by change.access
 	changes     []change
 	apply       func(context.Context) error // if set, Apply calls it instead of committing changes
+	finish      func()                      // if set, Apply calls it after the last change, even if one failed
 }
 
 // Row is the preview of one new or changed item.
@@ -54,12 +54,28 @@ const (
 
 // change adds or updates one item.
 type change struct {
-	row      Row
-	name     string // identifies the item in the report if it is refused
-	isNew    bool
-	access   string // what the item becomes, such as "draft" or "operator"
-	command  desk.Command
-	pictures []picture // must be stored before the command
+	row     Row
+	name    string // identifies the item in the report if it is refused
+	isNew   bool
+	access  string // what the item becomes, such as "draft" or "operator"
+	command desk.Command
+
+	// prepare, if set, stores what the item refers to, and returns the command to commit instead of
+	// the planned one. It runs concurrently with that of other changes.
+	prepare func(context.Context, *Importer) (desk.Command, error)
+}
+
+func (c *change) commit(ctx context.Context, d *Importer) (err error) {
+	command := c.command
+	if c.prepare != nil {
+		command, err = c.prepare(ctx, d)
+		if err != nil {
+			return err
+		}
+	}
+
+	_, err = d.Do(ctx, command)
+	return err
 }
 
 // add dry-runs c and appends it to the plan, or reports it as skipped if the desk would refuse it.
@@ -139,18 +155,9 @@ func (p *Plan) Apply(ctx context.Context, d *Importer, progress func(done, of in
 	}
 
 	refused := make([]string, len(p.changes))
-	failed := make([][]pictureFailure, len(p.changes))
-	copyDeadline := time.Now().Add(CopyTimeout)
 	var done atomic.Int64
 	err := parallel(ctx, len(p.changes), func(ctx context.Context, i int) error {
-		if c, ok := p.changes[i].command.(*desk.ImportFAQ); ok && p.copying {
-			failed[i] = d.copyPictures(ctx, &c.FAQ, copyDeadline)
-		}
-
-		err := d.storePictures(ctx, p.changes[i].pictures)
-		if err == nil {
-			_, err = d.Do(ctx, p.changes[i].command)
-		}
+		err := p.changes[i].commit(ctx, d)
 		if reason, ok := itemRefusal(err); ok {
 			refused[i] = reason
 			err = nil
@@ -160,8 +167,8 @@ func (p *Plan) Apply(ctx context.Context, d *Importer, progress func(done, of in
 		return err
 	})
 
-	if p.copying {
-		p.reportPictures(slices.Concat(failed...))
+	if p.finish != nil {
+		p.finish()
 	}
 
 	rows := p.Rows[:0:0]
