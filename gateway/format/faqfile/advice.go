@@ -7,6 +7,7 @@ import (
 	"regexp"
 	"strings"
 
+	"refdesk/gateway/format/articleurl"
 	"refdesk/gateway/format/sheet"
 )
 
@@ -20,7 +21,7 @@ func (t *Table) noteLinkColumn(rows *sheet.Table, overrides sheet.Overrides) {
 	for row := range rows.Peek() {
 		for heading, cell := range row.Cells("url") {
 			u, err := url.Parse(cell)
-			hasID := err == nil && idOf(u) != ""
+			hasID := err == nil && articleurl.ID(u) != ""
 			if cell == "" || hasID || overrides[sheet.Key(heading)] != "" {
 				continue
 			}

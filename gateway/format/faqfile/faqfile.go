@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package faqfile imports and exports FAQs, in refdesk's own text format and as the tables that
+// Package faqfile reads and writes files of FAQs, in refdesk's own text format and as the tables that
 // other systems export.
 //
 // The text format has a "# " heading for each question, then the optional metadata lines "also: …;
@@ -14,13 +14,13 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lib/safelink"
 	"refdesk/cluster/lib/textutil"
 	"refdesk/gateway/format/sheet"
+	"refdesk/gateway/format/slugify"
 )
 
 // MaxFile is the maximum file size in bytes.
@@ -47,15 +47,6 @@ func Read(r io.Reader, o Options) (*Table, error) {
 		err = fmt.Errorf("%w; a text file must start with a question, such as \"# How many books can I borrow?\"", err)
 	}
 	return t, err
-}
-
-// SameContent reports whether two FAQs have the same content and metadata. Slugs are not compared, and
-// a Safe Link equals its target.
-func SameContent(a, b desk.FAQ) bool {
-	return a.Question == b.Question && safelink.Unwrap(a.Answer) == safelink.Unwrap(b.Answer) &&
-		a.State == b.State && a.Language == b.Language && a.Library == b.Library &&
-		a.OldID == b.OldID && a.OldURL == b.OldURL &&
-		slices.Equal(a.Also, b.Also) && slices.Equal(a.Topics, b.Topics)
 }
 
 // ReadText parses the text format in UTF-8. Errors include the line number.
@@ -92,7 +83,7 @@ func (t *Table) readText(text string) error {
 		faq.Answer = strings.TrimSpace(answer.String())
 		answer.Reset()
 		source.HasSlug = faq.Slug != ""
-		faq.Slug = cmp.Or(faq.Slug, Slug(faq.Question))
+		faq.Slug = cmp.Or(faq.Slug, slugify.Slug(faq.Question))
 		source.Name = faq.Slug
 		t.FAQs = append(t.FAQs, *faq)
 		t.Sources = append(t.Sources, source)

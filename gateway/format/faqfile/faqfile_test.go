@@ -6,7 +6,6 @@ import (
 	"bytes"
 	"fmt"
 	"runtime"
-	"slices"
 	"strings"
 	"testing"
 
@@ -122,10 +121,10 @@ func TestLargeFiles(t *testing.T) {
 func TestTextFromAWordProcessor(t *testing.T) {
 	got, err := Read(strings.NewReader("#\u00a0Where\u00a0is the key?\nState\u00a0: Draft\n\nIn the safe.\n\n#\u00a0Is there a lift?\nAlso: elevator\nYes.\n"), Options{})
 	want := []desk.FAQ{
-		{Question: "Where is the key?", Answer: "In the safe.", State: desk.FAQDraft},
-		{Question: "Is there a lift?", Answer: "Yes.", State: desk.FAQPublished, Also: []string{"elevator"}},
+		{Question: "Where is the key?", Answer: "In the safe.", State: desk.FAQDraft, Slug: "where-is-the-key"},
+		{Question: "Is there a lift?", Answer: "Yes.", State: desk.FAQPublished, Slug: "is-there-a-lift", Also: []string{"elevator"}},
 	}
-	if err != nil || !slices.EqualFunc(got.FAQs, want, SameContent) {
-		t.Errorf("got %+v, %v", got, err)
+	if err != nil || !cmp.Equal(got.FAQs, want) {
+		t.Errorf("got %+v, %v, want %+v", got, err, want)
 	}
 }

@@ -8,21 +8,16 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
-	"unicode"
-
-	"github.com/gosimple/unidecode"
-	"golang.org/x/text/runes"
-	"golang.org/x/text/transform"
-	"golang.org/x/text/unicode/norm"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/format/slugify"
 )
 
 // validSlug matches the slugs that the desk accepts.
 var validSlug = regexp.MustCompile(`^[a-z0-9._-]{1,64}$`)
 
 // parseSlug extracts a slug from a cell that holds a slug or a page URL. Invalid slugs are
-// normalized with Slug. It returns "" if there is none.
+// normalized with slugify.Slug. It returns "" if there is none.
 func parseSlug(cell string) string {
 	name := strings.ToLower(strings.TrimSpace(cell))
 	if strings.Contains(name, "/") {
@@ -41,52 +36,7 @@ func parseSlug(cell string) string {
 	if validSlug.MatchString(name) {
 		return name
 	}
-	return Slug(name)
-}
-
-// SlugFor appends the library ID to a slug that another FAQ already uses.
-func SlugFor(library, slug string) string {
-	library = library[:min(len(library), 30)]
-	return slug[:min(len(slug), 63-len(library))] + "-" + library
-}
-
-// Slug derives a URL slug from a question. It strips accents, transliterates mostly non-Latin text,
-// and joins the words with hyphens.
-func Slug(question string) string {
-	stripAccents := transform.Chain(norm.NFD, runes.Remove(runes.In(unicode.Mn)), norm.NFC)
-	plain, _, err := transform.String(stripAccents, strings.ToLower(question))
-	if err != nil {
-		plain = strings.ToLower(question)
-	}
-
-	latin, others := 0, 0
-	for _, r := range plain {
-		switch {
-		case unicode.Is(unicode.Latin, r):
-			latin++
-		case unicode.IsLetter(r):
-			others++
-		}
-	}
-
-	if others > latin {
-		plain = strings.ToLower(unidecode.Unidecode(plain))
-	}
-
-	plain = strings.NewReplacer("'", "", "’", "").Replace(plain)
-	words := strings.FieldsFunc(plain, func(r rune) bool { return (r < 'a' || r > 'z') && (r < '0' || r > '9') })
-	out := ""
-	for i, w := range words {
-		if i == 0 {
-			w = w[:min(len(w), 60)]
-		}
-		if len(out)+len(w) > 60 {
-			break
-		}
-		out += "-" + w
-	}
-
-	return strings.TrimPrefix(out, "-")
+	return slugify.Slug(name)
 }
 
 // fileSlugs makes the slugs within one table unique, and detects repeated rows.
@@ -116,7 +66,7 @@ func (s *fileSlugs) assign(faq *desk.FAQ, given bool) error {
 
 	for s.questions[faq.Slug] != "" {
 		s.suffixes[base] = max(s.suffixes[base]+1, 2)
-		faq.Slug = SlugFor(strconv.Itoa(s.suffixes[base]), base)
+		faq.Slug = slugify.SlugFor(strconv.Itoa(s.suffixes[base]), base)
 	}
 
 	s.seen[byOrigin] = true

@@ -17,6 +17,7 @@ import (
 	"refdesk/cluster/lib/textutil"
 	"refdesk/gateway/format/internal/htmltext"
 	"refdesk/gateway/format/sheet"
+	"refdesk/gateway/format/slugify"
 )
 
 // tableKind returns the sheet options for FAQ tables.
@@ -168,8 +169,8 @@ func readTable(r io.Reader, o Options) (*Table, error) {
 		faq.Owner = m.owners.Account(m.values, row, "owner")
 		source := Source{
 			Line:        row.Line,
-			Name:        cmp.Or(faq.Slug, Slug(faq.Question)),
-			Plain:       !m.ownExport && strings.HasSuffix(faq.Answer, row.Text("answer")) && !IsHTML(row.Text("short answer")),
+			Name:        cmp.Or(faq.Slug, slugify.Slug(faq.Question)),
+			Plain:       !m.ownExport && strings.HasSuffix(faq.Answer, row.Text("answer")) && !htmltext.IsHTML(row.Text("short answer")),
 			HasSlug:     faq.Slug != "",
 			HasAlso:     rows.Has("also"),
 			HasTopics:   rows.Has("topics"),
@@ -247,9 +248,6 @@ func pageURL(row sheet.Row) string {
 	}
 	return ""
 }
-
-// IsHTML reports whether an answer has HTML markup, as opposed to <words in angle brackets>.
-func IsHTML(answer string) bool { return htmltext.IsHTML(answer) }
 
 // WriteTable exports FAQs as CSV that Read accepts, escaped against CSV injection. It adds a
 // library column if any FAQ belongs to a library, and then the owner and review date if any has one.

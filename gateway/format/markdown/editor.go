@@ -9,7 +9,7 @@ import (
 
 	"github.com/yuin/goldmark/ast"
 
-	"refdesk/gateway/format/faqfile"
+	"refdesk/gateway/format/internal/htmltext"
 )
 
 // The formatted FAQ editor works on HTML in which each line is a div or a heading, an empty line ends a
@@ -44,7 +44,7 @@ func ToEditor(source, files string) (page string, obstacle EditorObstacle) {
 	page = editorHTML(blocks, files)
 
 	switch {
-	case faqfile.IsHTML(harmlessHTML.Replace(source)):
+	case htmltext.IsHTML(harmlessHTML.Replace(source)):
 		return page, HasHTML
 	case len(page) > MaxEditorHTML || !isRenderable(source), len(blocks) == 0 && strings.TrimSpace(source) != "":
 		return page, WouldAlter
@@ -63,7 +63,7 @@ func ToEditor(source, files string) (page string, obstacle EditorObstacle) {
 // hasRemotePicture reports whether a source has a picture on another site. It renders as a link, and an
 // import can no longer copy it once the editor has saved it as one.
 func hasRemotePicture(source string) (found bool) {
-	faqfile.ReplaceRemotePictures(source, func(string) string {
+	ReplaceRemotePictures(source, func(string) string {
 		found = true
 		return ""
 	})
@@ -140,7 +140,7 @@ func isRenderable(source string) bool {
 // readsAs reports whether a source renders as the given blocks. It asks the renderer, so that the writer
 // needs no copy of its rules.
 func readsAs(source string, want []*block) bool {
-	return !faqfile.IsHTML(harmlessHTML.Replace(source)) && sameBlocks(readSource(source), want)
+	return !htmltext.IsHTML(harmlessHTML.Replace(source)) && sameBlocks(readSource(source), want)
 }
 
 func sameBlocks(got, want []*block) bool {

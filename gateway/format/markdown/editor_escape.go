@@ -92,7 +92,7 @@ func (m markdownSyntax) text(text string) string {
 	return signs.ReplaceAllStringFunc(text, func(match string) string {
 		switch {
 		case match == "<":
-			return "&lt;" // faqfile.IsHTML does not know backslashes
+			return "&lt;" // htmltext.IsHTML does not know backslashes
 		case m.how == spellEdges && len(match) == 1: // a backslash does not keep it from a delimiter
 			return fmt.Sprintf("&#%d;", match[0])
 		case match == "&":

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"refdesk/gateway/format/faqfile"
+	"refdesk/gateway/format/internal/htmltext"
 )
 
 // writeDocument writes blocks as Markdown, with no less escaping than least.
@@ -176,7 +176,7 @@ type lineContext struct {
 
 // render returns what a line of Markdown renders as, or nil if that is not one line of the same block.
 func (c lineContext) render(text string) line {
-	if faqfile.IsHTML(text) {
+	if htmltext.IsHTML(text) {
 		return nil
 	}
 

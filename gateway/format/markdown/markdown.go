@@ -26,7 +26,7 @@ import (
 	"github.com/yuin/goldmark/util"
 
 	"refdesk/cluster/lib/safelink"
-	"refdesk/gateway/format/faqfile"
+	"refdesk/gateway/format/internal/htmltext"
 )
 
 var (
@@ -98,7 +98,7 @@ func parse(source string) (doc ast.Node, parsed []byte) {
 
 	md := literal
 	parsed = []byte(source)
-	if faqfile.IsHTML(source) {
+	if htmltext.IsHTML(source) {
 		md = standard
 		parsed = blankHiddenHTML(parsed)
 	}

@@ -12,7 +12,7 @@ import (
 	"github.com/yuin/goldmark/parser"
 	"github.com/yuin/goldmark/text"
 
-	"refdesk/gateway/format/faqfile"
+	"refdesk/gateway/format/internal/htmltext"
 )
 
 // In CommonMark, a tag at the start of a line makes everything up to the next blank line an HTML
@@ -47,7 +47,7 @@ func (bracketedWords) Transform(doc *ast.Document, reader text.Reader, _ parser.
 		case m == nil:
 		case m[1] == "/":
 			closed[m[2]] = true
-		case !closed[m[2]] && !faqfile.IsHTML(m[0]):
+		case !closed[m[2]] && !htmltext.IsHTML(m[0]):
 			tag.Parent().ReplaceChild(tag.Parent(), tag, ast.NewString(raw))
 		}
 	}

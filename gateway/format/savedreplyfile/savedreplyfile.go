@@ -16,9 +16,9 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lib/safelink"
-	"refdesk/gateway/format/faqfile"
 	"refdesk/gateway/format/internal/htmltext"
 	"refdesk/gateway/format/sheet"
+	"refdesk/gateway/format/slugify"
 )
 
 // MaxFile is the maximum file size in bytes.
@@ -124,7 +124,7 @@ func (t *Table) parseReply(row sheet.Row) (desk.SavedReply, error) {
 		Text: safelink.Unwrap(text),
 	}
 	if !validName.MatchString(savedReply.Name) {
-		savedReply.Name = faqfile.Slug(savedReply.Name)
+		savedReply.Name = slugify.Slug(savedReply.Name)
 	}
 
 	switch length := utf8.RuneCountInString(savedReply.Text); {

@@ -15,8 +15,8 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lib/textutil"
-	"refdesk/gateway/format/faqfile"
 	"refdesk/gateway/format/sheet"
+	"refdesk/gateway/format/slugify"
 )
 
 // Per-file limits.
@@ -249,7 +249,7 @@ func parseStaff(row sheet.Row) (p desk.Staff, err error) {
 			break
 		}
 
-		p.Account = strings.Trim(strings.ReplaceAll(faqfile.Slug(strings.ReplaceAll(from, ".", " ")), "-", "."), ".")
+		p.Account = strings.Trim(strings.ReplaceAll(slugify.Slug(strings.ReplaceAll(from, ".", " ")), "-", "."), ".")
 		if p.Account != "" {
 			break
 		}

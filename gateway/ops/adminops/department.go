@@ -14,7 +14,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
-	"refdesk/gateway/format/faqfile"
+	"refdesk/gateway/format/slugify"
 	"refdesk/gateway/wording"
 )
 
@@ -115,7 +115,7 @@ func (m Manager) departmentIDs(ctx context.Context, field string, input []string
 // AddDepartment creates a department. An empty ID is derived from the name, and an empty time zone
 // is inherited from the default department. The desk's first department becomes the default.
 func (m Manager) AddDepartment(ctx context.Context, d desk.Department) (*desk.Department, error) {
-	d.ID = cmp.Or(normalizeNewID(d.ID), faqfile.Slug(d.Name))
+	d.ID = cmp.Or(normalizeNewID(d.ID), slugify.Slug(d.Name))
 	all, err := desk.Get(ctx, m.Store, m.Actor, desk.Reader.DepartmentNames)
 	switch {
 	case err != nil:

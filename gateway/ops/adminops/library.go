@@ -11,8 +11,8 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/format/faqfile"
 	"refdesk/gateway/format/markdown"
+	"refdesk/gateway/format/slugify"
 	"refdesk/gateway/wording"
 )
 
@@ -33,7 +33,7 @@ var errLibraryExists = &ValidationError{desk.Exists, "name", "A library with tha
 
 // AddLibrary adds a library to a shared desk. Its ID is derived from its name.
 func (m Manager) AddLibrary(ctx context.Context, name string, departments []string) (*desk.Library, error) {
-	id := faqfile.Slug(name)
+	id := slugify.Slug(name)
 	_, err := read(ctx, m, desk.Reader.Library, id)
 	switch {
 	case id == "":

@@ -15,10 +15,8 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/format/faqfile"
 	"refdesk/gateway/format/savedreplyfile"
 	"refdesk/gateway/format/sheet"
-	"refdesk/gateway/ops/importer"
 )
 
 // WriteLibrary writes a ZIP archive of the library's data that actor may read: importable CSV
@@ -103,19 +101,15 @@ func (x Exporter) writeTable(
 // writeFAQs writes a library's FAQs with their images embedded. It omits the library ID and the
 // owners, so that any desk can import them.
 func (x Exporter) writeFAQs(ctx context.Context, rd desk.Reader, library string, w io.Writer) error {
-	picture := PictureReader(ctx, rd, x.Files)
 	var own []desk.FAQ
-	var err error
 	for _, q := range rd.FAQs() {
-		if q.Library == library && err == nil {
+		if q.Library == library {
 			q.Library = ""
 			q.Owner = ""
-			q.Answer, err = importer.EmbedPictures(q.Answer, picture)
 			own = append(own, *q)
 		}
 	}
-
-	return errors.Join(err, faqfile.WriteTable(w, own))
+	return WriteFAQs(ctx, rd, x.Files, w, own)
 }
 
 func writePeople(rd desk.Reader, l *desk.Library, w io.Writer) error {

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/format/faqfile"
 )
 
 // DeleteHistory removes all old versions of an FAQ.
@@ -49,7 +48,7 @@ func PlanRestoration(rd desk.Reader, id uint64) (Restoration, error) {
 
 func sharesOrigin(a, b *desk.FAQ) bool {
 	sameID := a.OldID != "" && strings.EqualFold(a.OldID, b.OldID)
-	sameURL := a.OldURL != "" && faqfile.OldPage(a) == faqfile.OldPage(b)
+	sameURL := a.OldURL != "" && OldPage(a) == OldPage(b)
 	return sameID || sameURL
 }
 

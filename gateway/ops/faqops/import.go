@@ -2,7 +2,21 @@
 
 package faqops
 
-import "refdesk/cluster/desk"
+import (
+	"slices"
+
+	"refdesk/cluster/desk"
+	"refdesk/cluster/lib/safelink"
+)
+
+// SameContent reports whether two FAQs have the same content and metadata. Slugs are not compared, and
+// a Safe Link equals its target.
+func SameContent(a, b desk.FAQ) bool {
+	return a.Question == b.Question && safelink.Unwrap(a.Answer) == safelink.Unwrap(b.Answer) &&
+		a.State == b.State && a.Language == b.Language && a.Library == b.Library &&
+		a.OldID == b.OldID && a.OldURL == b.OldURL &&
+		slices.Equal(a.Also, b.Also) && slices.Equal(a.Topics, b.Topics)
+}
 
 // CheckImportedState returns ErrStaysStaffOnly or ErrWithdrawn if an import may not give an FAQ a state.
 func CheckImportedState(stored *desk.FAQ, state desk.FAQState) error {

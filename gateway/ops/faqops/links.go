@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/format/faqfile"
 	"refdesk/gateway/format/markdown"
 )
 
@@ -17,7 +16,7 @@ import (
 // It considers only those that shown accepts, and returns nil if they belong to different libraries.
 func FindByOldName(faqs []*desk.FAQ, name string, shown func(*desk.FAQ) bool) (found *desk.FAQ) {
 	for _, q := range faqs {
-		if !faqfile.HadOldName(q, name) || !shown(q) {
+		if !HadOldName(q, name) || !shown(q) {
 			continue
 		}
 		if found != nil && found.Library != q.Library {
@@ -48,13 +47,13 @@ type LinkChecker struct {
 // faqSet indexes FAQs by the names under which their pages can be opened.
 type faqSet struct {
 	bySlug    map[string]*desk.FAQ
-	byOldName map[string][]*desk.FAQ // by faqfile.OldNameKey
+	byOldName map[string][]*desk.FAQ // by oldNameKey
 }
 
 func newFAQSet(bySlug map[string]*desk.FAQ) faqSet {
 	set := faqSet{bySlug: bySlug, byOldName: map[string][]*desk.FAQ{}}
 	for _, q := range bySlug {
-		for _, key := range faqfile.OldNameKeys(q) {
+		for _, key := range oldNameKeys(q) {
 			set.byOldName[key] = append(set.byOldName[key], q)
 		}
 	}
@@ -128,13 +127,13 @@ type faqPage struct {
 
 // parsePage resolves a link on an FAQ's page. ok is false if it does not lead to an FAQ page of this desk.
 func (c *LinkChecker) parsePage(from *desk.FAQ, link string) (page faqPage, ok bool) {
-	base := url.URL{Scheme: "https", Path: faqfile.PagePath + from.Slug}
+	base := url.URL{Scheme: "https", Path: PagePath + from.Slug}
 	u, err := base.Parse(link)
 	if err != nil || (u.Scheme != "http" && u.Scheme != "https") || (u.Host != "" && !c.isPatronHost(u.Host)) {
 		return page, false
 	}
 
-	name, ok := strings.CutPrefix(u.Path, faqfile.PagePath)
+	name, ok := strings.CutPrefix(u.Path, PagePath)
 	page = faqPage{name: strings.TrimSuffix(name, "/"), department: u.Query().Get("department")}
 	return page, ok && page.name != ""
 }
@@ -145,7 +144,7 @@ func (c *LinkChecker) resolve(faqs faqSet, page faqPage) *desk.FAQ {
 
 	q := faqs.bySlug[page.name]
 	if q == nil {
-		return FindByOldName(faqs.byOldName[faqfile.OldNameKey(page.name)], page.name, shown)
+		return FindByOldName(faqs.byOldName[oldNameKey(page.name)], page.name, shown)
 	}
 	if !shown(q) {
 		return nil

@@ -8,7 +8,7 @@ import (
 	"strconv"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/format/faqfile"
+	"refdesk/gateway/format/slugify"
 )
 
 // IsReserved reports whether a slug would collide with another route under /faqs.
@@ -16,9 +16,9 @@ func IsReserved(slug string) bool { return slices.Contains([]string{"new", "prev
 
 // finalSlug returns the value for desk.SetFAQ.FinalSlug.
 func finalSlug(question string) string {
-	slug := cmp.Or(faqfile.Slug(question), "faq")
+	slug := cmp.Or(slugify.Slug(question), "faq")
 	if IsReserved(slug) {
-		return faqfile.SlugFor("2", slug)
+		return slugify.SlugFor("2", slug)
 	}
 	return slug
 }
@@ -35,7 +35,7 @@ func NewSlugs(rd desk.Reader) *Slugs { return &Slugs{rd: rd, claimed: map[string
 // ForLibrary appends the library to a slug that a shared FAQ or another library's has.
 func (s *Slugs) ForLibrary(library, slug string) string {
 	if owner, exists := s.rd.FAQLibrary(slug); exists && library != "" && owner != library {
-		return faqfile.SlugFor(library, slug)
+		return slugify.SlugFor(library, slug)
 	}
 	return slug
 }
@@ -56,7 +56,7 @@ func (s *Slugs) Claim(library, wanted string) string {
 	base := s.ForLibrary(library, cmp.Or(wanted, "faq"))
 	slug := base
 	for n := 2; !s.TryClaim(slug); n++ {
-		slug = faqfile.SlugFor(strconv.Itoa(n), base)
+		slug = slugify.SlugFor(strconv.Itoa(n), base)
 	}
 	return slug
 }

@@ -8,6 +8,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/format/faqfile"
+	"refdesk/gateway/format/slugify"
 	"refdesk/gateway/ops/faqops"
 )
 
@@ -82,7 +83,7 @@ type faqIndex struct{ byID, byName map[string][]*indexedFAQ }
 
 type indexedFAQ struct {
 	*desk.FAQ
-	page  string // see faqfile.OldPage
+	page  string // see faqops.OldPage
 	taken bool
 }
 
@@ -95,13 +96,13 @@ func newFAQIndex(r desk.Reader) faqIndex {
 			continue
 		}
 
-		entry := &indexedFAQ{FAQ: q, page: faqfile.OldPage(q)}
+		entry := &indexedFAQ{FAQ: q, page: faqops.OldPage(q)}
 		if q.OldID != "" {
 			index.byID[q.OldID] = append(index.byID[q.OldID], entry)
 		}
 
 		names := []string{nameKey(q.Slug)}
-		if q.Slug != faqfile.Slug(q.Question) { // the number in "room-101" is no suffix
+		if q.Slug != slugify.Slug(q.Question) { // the number in "room-101" is no suffix
 			names = append(names, nameKey(slugNumber.ReplaceAllString(q.Slug, "")))
 		}
 		for _, name := range slices.Compact(names) {
@@ -124,7 +125,7 @@ func (x faqIndex) take(row *faqRow, rule func(faqEvidence) bool) *desk.FAQ {
 	}
 
 	named := len(candidates)
-	page := faqfile.OldPage(&row.FAQ)
+	page := faqops.OldPage(&row.FAQ)
 	usableSlug := row.source.HasSlug && !faqops.IsReserved(row.Slug)
 	for i, q := range append(candidates, x.byID[row.OldID]...) {
 		if q.taken || (row.namesLibrary && q.Library != row.Library) {
@@ -152,7 +153,7 @@ func (row *faqRow) spellings(slug string) []string {
 	if row.Library == "" {
 		return []string{slug}
 	}
-	return []string{slug, faqfile.SlugFor(row.Library, slug)}
+	return []string{slug, slugify.SlugFor(row.Library, slug)}
 }
 
 // conflicts reports whether two values are both set and differ.

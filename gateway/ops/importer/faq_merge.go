@@ -8,7 +8,6 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lib/safelink"
-	"refdesk/gateway/format/faqfile"
 	"refdesk/gateway/ops/faqops"
 	"refdesk/gateway/wording"
 )
@@ -41,7 +40,7 @@ func (p *Plan) mergeFAQ(r desk.Reader, row *faqRow) bool {
 	line := row.source.Line
 	patch := row.patch()
 	refusal := faqops.CheckImportedState(stored, row.State)
-	changes := !faqfile.SameContent(*stored, patch.Apply(*stored))
+	changes := !faqops.SameContent(*stored, patch.Apply(*stored))
 
 	switch {
 	case row.held && stored.State == desk.FAQPublished && changes: // the new text may be restricted

@@ -18,7 +18,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lib/egress"
-	"refdesk/gateway/format/faqfile"
+	"refdesk/gateway/format/markdown"
 )
 
 const (
@@ -49,7 +49,7 @@ func copiedFile(q *desk.FAQ, source string) string {
 // reuseCopies makes q use the pictures that an earlier import has copied, and returns the URLs of the
 // others.
 func reuseCopies(q *desk.FAQ) (remote []string) {
-	q.Answer = faqfile.ReplaceRemotePictures(q.Answer, func(source string) string {
+	q.Answer = markdown.ReplaceRemotePictures(q.Answer, func(source string) string {
 		id := copiedFile(q, source)
 		if id == "" {
 			remote = append(remote, source)

@@ -58,7 +58,7 @@ func planFAQs(ctx context.Context, d *Importer, f *File) (*Plan, error) {
 			p.finish = func() { p.reportPictures(copier.failures()) }
 		}
 
-		links := faqfile.NewLinks(slices.Concat(r.FAQsFor(0), faqs))
+		links := faqops.NewLinkRewriter(slices.Concat(r.FAQsFor(0), faqs))
 		for _, q := range rows {
 			var remaining []string
 			q.Answer, remaining = links.Rewrite(&q.FAQ)
@@ -106,7 +106,7 @@ func (p *Plan) addFAQ(r desk.Reader, importID string, q desk.FAQ, old *desk.FAQ,
 
 	isNew := old == nil
 	copies := copier != nil && len(remote) > 0
-	if !isNew && !copies && faqfile.SameContent(*old, q) {
+	if !isNew && !copies && faqops.SameContent(*old, q) {
 		p.Same++
 		return nil
 	}

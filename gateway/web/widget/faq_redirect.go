@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/format/faqfile"
 	"refdesk/gateway/ops/faqops"
 )
 
@@ -48,11 +47,11 @@ func (s *Service) redirectOldFAQ(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	if !faqfile.HadOldName(current, name) {
+	if !faqops.HadOldName(current, name) {
 		return notFound
 	}
 
-	target := faqfile.PagePath + current.Slug
+	target := faqops.PagePath + current.Slug
 	if r.URL.RawQuery != "" {
 		target += "?" + r.URL.RawQuery
 	}

@@ -12,7 +12,7 @@ import (
 	"refdesk/cluster/lib/safelink"
 	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/node/replica"
-	"refdesk/gateway/format/faqfile"
+	"refdesk/gateway/ops/export"
 	"refdesk/gateway/ops/faqops"
 	"refdesk/gateway/ops/importer"
 )
@@ -125,7 +125,7 @@ func WriteFAQRedirects(ctx context.Context, dir string, w io.Writer) error {
 	if err != nil {
 		return err
 	}
-	return faqfile.WriteRedirects(w, all, baseURL)
+	return export.WriteFAQRedirects(w, all, baseURL)
 }
 
 // ExportFAQs fetches all FAQs from the node running in dir, with images embedded in the answers.

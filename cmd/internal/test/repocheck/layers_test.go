@@ -81,6 +81,8 @@ func staffPageOf(path string) string {
 	return page
 }
 
+const faqFiles = "gateway/format/faqfile"
+
 // importViolation returns why package from may not import package to, or "" if it may.
 func importViolation(from, to string, inTest bool) string {
 	if layerOf(to) < 0 {
@@ -104,6 +106,8 @@ func importViolation(from, to string, inTest bool) string {
 		return "the columns meet only through desk.Store"
 	case layerOf(to) > layerOf(from):
 		return fmt.Sprintf("its layer (%s) is above the importer's (%s)", target.description, source.description)
+	case !forTests && to == faqFiles && !isUnder(from, "gateway/ops/importer", "gateway/ops/export", "cmd"):
+		return "it only reads and writes files, for imports, exports and the CLI"
 	case !forTests && staffPageOf(from) != "" && staffPageOf(to) != "" && staffPageOf(from) != staffPageOf(to):
 		return "packages of staff pages never import each other"
 	case strings.HasPrefix(from, nodeFolder) && to+"/" == nodeFolder:
@@ -152,6 +156,41 @@ func TestImports(t *testing.T) {
 	}
 }
 
+// Every file parser is built on sheet, so these packages must not reach it, even indirectly.
+func TestRenderingNeedsNoFileParser(t *testing.T) {
+	imports := map[string][]string{}
+	for _, p := range packages(t) {
+		imports[p.path()] = p.Imports
+	}
+
+	seen := map[string]bool{}
+	var visit func(chain ...string)
+	visit = func(chain ...string) {
+		last := chain[len(chain)-1]
+		if last == "gateway/format/sheet" {
+			t.Errorf("%s depends on a file parser: %s", chain[0], strings.Join(chain, " → "))
+			return
+		}
+		if seen[last] {
+			return
+		}
+
+		seen[last] = true
+		for _, i := range imports[last] {
+			if to, own := strings.CutPrefix(i, module); own {
+				visit(append(chain, to)...)
+			}
+		}
+	}
+
+	for _, path := range []string{"gateway/format/markdown", "gateway/ops/faqops", "gateway/web/widget"} {
+		if imports[path] == nil {
+			t.Errorf("there is no package %s", path)
+		}
+		visit(path)
+	}
+}
+
 func TestImportViolation(t *testing.T) {
 	for _, tc := range []struct {
 		from, to     string
@@ -169,6 +208,11 @@ func TestImportViolation(t *testing.T) {
 		{"gateway/notify/dispatch", "bridge", false, false},
 		{"gateway/ops/stats", "gateway/console", false, false},
 		{"gateway/console", "gateway/ops/stats", false, true},
+		{"gateway/ops/importer", faqFiles, false, true},
+		{"gateway/web/staff/faqs", faqFiles, false, false},
+		{"gateway/format/stafffile", faqFiles, false, false},
+		{"gateway/format/markdown", faqFiles, true, true},
+		{faqFiles, "gateway/ops/faqops", false, false},
 		{"search/query", "gateway/format/sheet", false, false},
 		{"search/query", "gateway/format/sheet", true, true},
 		{"search/query", "cluster/lib/textutil", false, true},

@@ -9,8 +9,6 @@ import (
 	"strings"
 
 	"golang.org/x/net/html"
-
-	"refdesk/gateway/format/sheet"
 )
 
 var (
@@ -22,16 +20,25 @@ var (
 	ampersand = regexp.MustCompile(`&(?:#?[a-zA-Z0-9]+;)?`)
 	codeSpan  = regexp.MustCompile("(?s)```.*?```|`[^`\n]+`")
 
-	blockElements = sheet.NewVocabulary("address article aside blockquote caption center dd details div dl dt fieldset " +
+	blockElements = elementSet("address article aside blockquote caption center dd details div dl dt fieldset " +
 		"figcaption figure footer form h1 h2 h3 h4 h5 h6 header hr legend li main nav ol p " +
 		"pre section summary table tr ul")
-	otherElements = sheet.NewVocabulary("a abbr audio b big body br button canvas cite code col colgroup del em embed font " +
+	otherElements = elementSet("a abbr audio b big body br button canvas cite code col colgroup del em embed font " +
 		"head html i iframe img input ins kbd label link mark math meta noscript object " +
 		"oembed option picture q s script select small source span strike strong style sub sup svg " +
 		"tbody td textarea tfoot th thead time tt u video wbr")
 	// optionalEnd lists the elements that commonly have neither attributes nor an end tag.
-	optionalEnd = sheet.NewVocabulary("br col dd dt hr li p tbody td th tr wbr")
+	optionalEnd = elementSet("br col dd dt hr li p tbody td th tr wbr")
 )
+
+// elementSet returns the set of the space-separated element names.
+func elementSet(names string) map[string]bool {
+	set := map[string]bool{}
+	for name := range strings.FieldsSeq(names) {
+		set[name] = true
+	}
+	return set
+}
 
 // findTags returns the positions of the markup in text, or nil if it has no HTML element or comment.
 // Words in angle brackets, such as <card number> or <title>, are not markup: a start tag needs an

@@ -10,7 +10,7 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/format/faqfile"
+	"refdesk/gateway/ops/faqops"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
@@ -135,7 +135,7 @@ func (p *Pages) FindLinkTargets(w http.ResponseWriter, r *http.Request, who *ses
 
 		libraryName := wording.LibraryNames(rd.Libraries())
 		for _, q := range matches[:min(len(matches), maxLinkTargets)] {
-			target := linkTarget{Question: q.Question, Library: libraryName(q.Library), URL: faqfile.PagePath + q.Slug}
+			target := linkTarget{Question: q.Question, Library: libraryName(q.Library), URL: faqops.PagePath + q.Slug}
 			found.FAQs = append(found.FAQs, target)
 		}
 		return nil

@@ -8,38 +8,25 @@ import (
 	"net/http"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/format/faqfile"
 	"refdesk/gateway/ops/export"
-	"refdesk/gateway/ops/importer"
 	"refdesk/gateway/web/staff/session"
 )
 
 // ExportFAQs handles GET /faqs/export/faqs.csv: the user's FAQs with their images, as the import reads
-// them. With ?spreadsheet=1 it has the BOM that Excel needs, and only refers to the images, which would
-// overflow a cell.
+// them. With ?spreadsheet=1 it is meant for Excel instead.
 func (p *Pages) ExportFAQs(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	return p.downloadFAQs(w, r, who, "faqs.csv", func(rd desk.Reader, out io.Writer, faqs []desk.FAQ) (err error) {
+	return p.downloadFAQs(w, r, who, "faqs.csv", func(rd desk.Reader, out io.Writer, faqs []desk.FAQ) error {
 		if r.URL.Query().Get("spreadsheet") == "1" {
-			if _, err := io.WriteString(out, "\ufeff"); err != nil {
-				return err
-			}
-			return faqfile.WriteTable(out, faqs)
+			return export.WriteFAQSpreadsheet(out, faqs)
 		}
-
-		for i := range faqs {
-			faqs[i].Answer, err = importer.EmbedPictures(faqs[i].Answer, export.PictureReader(r.Context(), rd, p.deps.Files))
-			if err != nil {
-				return err
-			}
-		}
-		return faqfile.WriteTable(out, faqs)
+		return export.WriteFAQs(r.Context(), rd, p.deps.Files, out, faqs)
 	})
 }
 
 // ExportFAQRedirects handles GET /faqs/export/redirects.csv, which maps old URLs to new ones.
 func (p *Pages) ExportFAQRedirects(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	return p.downloadFAQs(w, r, who, "redirects.csv", func(_ desk.Reader, out io.Writer, faqs []desk.FAQ) error {
-		return faqfile.WriteRedirects(out, faqs, p.patronURL(""))
+		return export.WriteFAQRedirects(out, faqs, p.patronURL(""))
 	})
 }
 

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/format/faqfile"
 	"refdesk/gateway/format/markdown"
+	"refdesk/gateway/format/slugify"
 	"refdesk/gateway/ops/adminops"
 	"refdesk/gateway/ops/faqops"
 	"refdesk/gateway/web/staff/form"
@@ -103,7 +103,7 @@ func (p *Pages) FollowFAQLink(w http.ResponseWriter, r *http.Request, who *sessi
 		}
 
 		for _, imported := range listedFAQs(rd, who) {
-			if faqfile.HadOldName(imported, name) {
+			if faqops.HadOldName(imported, name) {
 				return imported, nil
 			}
 		}
@@ -170,7 +170,7 @@ func (p *Pages) showFAQ(
 
 	page.Title = q.Question
 	if q.State == desk.FAQPublished {
-		data.Public = p.patronURL(faqfile.PagePath + q.Slug)
+		data.Public = p.patronURL(faqops.PagePath + q.Slug)
 	}
 
 	return p.Show(w, r, who, "faq", page, func(rd desk.Reader) error {
@@ -253,7 +253,7 @@ func (p *Pages) AddFAQ(w http.ResponseWriter, r *http.Request, who *session.Iden
 
 	if f.Slug == "" {
 		slug, err := desk.Get(r.Context(), p, who.Actor, func(rd desk.Reader) string {
-			return faqops.NewSlugs(rd).ForLibrary(f.Library, faqfile.Slug(f.Question))
+			return faqops.NewSlugs(rd).ForLibrary(f.Library, slugify.Slug(f.Question))
 		})
 		if err != nil {
 			return err

@@ -6,7 +6,7 @@ import (
 	"net/http"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/format/faqfile"
+	"refdesk/gateway/format/slugify"
 	"refdesk/gateway/ops/faqops"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
@@ -51,7 +51,7 @@ func (p *Pages) settleSuggestion(r *http.Request, who *session.Identity) error {
 	}
 
 	err := p.View(r.Context(), who.Actor, func(rd desk.Reader) error {
-		slug = faqops.NewSlugs(rd).Claim(library, faqfile.Slug(text))
+		slug = faqops.NewSlugs(rd).Claim(library, slugify.Slug(text))
 		return nil
 	})
 	if err != nil {

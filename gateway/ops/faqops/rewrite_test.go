@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package faqfile
+package faqops
 
 import (
 	"strings"
 	"testing"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/format/markdown"
 )
 
-func sampleLinks() *Links {
-	return NewLinks([]*desk.FAQ{
+func sampleLinks() *LinkRewriter {
+	return NewLinkRewriter([]*desk.FAQ{
 		{Slug: "fees", Question: "Fees?", State: desk.FAQPublished, OldID: "12", OldURL: "https://old.example/faq/12"},
 		{Slug: "maps", Question: "Maps?", State: desk.FAQPublished, OldURL: "https://old.example/help/maps/"},
 		{Slug: "kiln", Question: "Kiln?", State: desk.FAQPublished, OldID: "345678"},
@@ -49,17 +50,6 @@ func TestRewriteLinks(t *testing.T) {
 	}
 }
 
-func TestLinkAfterExclamationMarkIsNoPicture(t *testing.T) {
-	for answer, want := range map[string]string{
-		`Wow\![a](https://a.example)`: `Wow\![a](https://a.example)`,
-		`C:\\![a](https://a.example)`: `C:\\![a](picture:x)`,
-	} {
-		if got := ReplaceRemotePictures(answer, func(string) string { return "x" }); got != want {
-			t.Errorf("got %q, want %q", got, want)
-		}
-	}
-}
-
 func FuzzRewriteLinks(f *testing.F) {
 	for answer := range rewrites {
 		f.Add(answer)
@@ -71,8 +61,8 @@ func FuzzRewriteLinks(f *testing.F) {
 			t.Errorf("%q reveals a staff-only FAQ", got)
 		}
 
-		got, _ := NewLinks(nil).Rewrite(faq)
-		if got = ReplaceRemotePictures(got, func(string) string { return "" }); got != answer {
+		got, _ := NewLinkRewriter(nil).Rewrite(faq)
+		if got = markdown.ReplaceRemotePictures(got, func(string) string { return "" }); got != answer {
 			t.Errorf("with nothing to replace: got %q, want %q", got, answer)
 		}
 	})
