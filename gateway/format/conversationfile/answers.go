@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lib/textutil"
 	"refdesk/gateway/format/sheet"
 )
 
@@ -83,7 +84,7 @@ func fieldValue(field *desk.CustomField, text string) []desk.FieldValue {
 		options = append(options, c.Was)
 	}
 
-	if option := sheet.MatchOption(options, text); option != "" {
+	if option := textutil.MatchOption(options, text); option != "" {
 		return []desk.FieldValue{{Name: field.Name, Value: option}}
 	}
 	return nil

@@ -76,21 +76,3 @@ func IsSet(cell string) bool {
 	value, ok := Bool(cell)
 	return value || (!ok && cell != "")
 }
-
-// MatchOption returns the option that text names, or "". It prefers an exact match, then one that
-// ignores case and spacing, then one that also ignores accents.
-func MatchOption(options []string, text string) string {
-	if slices.Contains(options, text) {
-		return text
-	}
-
-	for _, fold := range []func(string) string{strings.ToLower, textutil.Fold} {
-		want := fold(textutil.Clean(text))
-		for _, option := range options {
-			if strings.EqualFold(fold(textutil.Clean(option)), want) {
-				return option
-			}
-		}
-	}
-	return ""
-}

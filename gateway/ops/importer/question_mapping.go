@@ -11,6 +11,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
+	"refdesk/cluster/lib/textutil"
 	"refdesk/gateway/format/sheet"
 )
 
@@ -196,7 +197,7 @@ func (f *questionFile) topic(row sheet.Row) string {
 // guessTopic matches a known topic, ignoring numbering and the words of the heading: under "Question
 // type", "1 - Directional question" is Directional.
 func (f *questionFile) guessTopic(heading, cell string) sheet.Guess {
-	if known := sheet.MatchOption(f.department.Topics(), cell); known != "" {
+	if known := textutil.MatchOption(f.department.Topics(), cell); known != "" {
 		return sheet.SureGuess(known)
 	}
 	if strings.ContainsAny(cell, ";|") {

@@ -19,7 +19,7 @@ func (f *questionFile) category(row sheet.Row, column string, known []string) st
 	folded := textutil.Fold(cell)
 	seen := f.categories[column]
 	if _, ok := seen[folded]; !ok {
-		seen[folded] = cmp.Or(sheet.MatchOption(known, cell), desk.CutBytes(cell, 64))
+		seen[folded] = cmp.Or(textutil.MatchOption(known, cell), desk.CutBytes(cell, 64))
 	}
 	return seen[folded]
 }
@@ -31,7 +31,7 @@ func (f *questionFile) fields(row sheet.Row) (out []desk.FieldValue) {
 
 	for _, field := range f.department.AllFields() {
 		cell := cmp.Or(row.Cell(customColumn+field.Name), combined[field.Name])
-		option := sheet.MatchOption(field.Choices, cell)
+		option := textutil.MatchOption(field.Choices, cell)
 		if scale != nil && field.Name == scale.Name && cell == "" {
 			cell = strings.TrimLeft(digits.FindString(row.Cell("read")), "0") // 0 means unrated
 			if i := slices.IndexFunc(field.Choices, func(c string) bool { return digits.FindString(c) == cell }); i >= 0 {

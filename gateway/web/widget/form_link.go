@@ -8,7 +8,7 @@ import (
 	"net/url"
 	"strings"
 
-	"refdesk/gateway/format/sheet"
+	"refdesk/cluster/lib/textutil"
 )
 
 // parseFormLink parses the query of a link to the hosted form. Catalogue templates often fail to
@@ -59,7 +59,7 @@ func prefill(v departmentView, link url.Values) *questionRequest {
 	})
 
 	for _, f := range v.questions {
-		if option := sheet.MatchOption(f.Choices, q.Fields[f.Name]); option != "" {
+		if option := textutil.MatchOption(f.Choices, q.Fields[f.Name]); option != "" {
 			q.Fields[f.Name] = option
 		}
 	}

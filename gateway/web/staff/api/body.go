@@ -13,7 +13,7 @@ import (
 	"unicode/utf8"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/format/sheet"
+	"refdesk/cluster/lib/textutil"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/internal/input"
 )
@@ -62,7 +62,7 @@ func checkLength(field, value string, maxRunes int) error {
 // none.
 func requireOption(field, value string, options []string) (string, error) {
 	value = input.CleanLine(value)
-	option := sheet.MatchOption(options, value)
+	option := textutil.MatchOption(options, value)
 	if option == "" && value != "" {
 		return "", web.Invalid(field, fmt.Sprintf("The department's options are %q.", options))
 	}
