@@ -20,6 +20,7 @@ const (
 	ImportedPatrons      ImportKind = "patrons"
 	ImportedStaff        ImportKind = "staff"
 	ImportedSavedReplies ImportKind = "replies"
+	ImportedRota         ImportKind = "rota"
 )
 
 // ImportState is the state of an import.

@@ -19,28 +19,28 @@ func chatsFlags(in *invocation, a *adminapi.ImportArgs) (check func() error) {
 	in.flags.StringVar(&a.Department, "department", "",
 		"department for rows with an unknown department (default: the desk's default department)")
 	kind := in.flags.String("kind", "", "`KIND` of rows, if it cannot be detected: chats or tickets")
-	dates := in.datesFlag()
+	checkDates := in.datesFlag(a)
 	return func() error {
 		switch a.Holds = desk.ImportKind(*kind); a.Holds {
 		case "", desk.ImportedChats, desk.ImportedTickets:
 		default:
 			return usagef("--kind %s: must be chats or tickets", *kind)
 		}
-		a.DayFirst = *dates == "day"
-		a.MonthFirst = *dates == "month"
-		return checkDates(*dates)
+		return checkDates()
 	}
 }
 
 // datesFlag defines --dates, which resolves ambiguous day and month order.
-func (in *invocation) datesFlag() *string {
-	return in.flags.String("dates", "",
+func (in *invocation) datesFlag(a *adminapi.ImportArgs) (check func() error) {
+	dates := in.flags.String("dates", "",
 		"`ORDER` of ambiguous dates such as 3/2/2027: day (day first) or month (month first)")
-}
 
-func checkDates(dates string) error {
-	if dates != "" && dates != "day" && dates != "month" {
-		return usagef("--dates %s: must be day (day first) or month (month first)", dates)
+	return func() error {
+		a.DayFirst = *dates == "day"
+		a.MonthFirst = *dates == "month"
+		if *dates != "" && !a.DayFirst && !a.MonthFirst {
+			return usagef("--dates %s: must be day (day first) or month (month first)", *dates)
+		}
+		return nil
 	}
-	return nil
 }

@@ -64,7 +64,7 @@ func groups() []group {
 			{"dept delete", "ID", "delete a department that has never been used", "maps", withName(nameArg, deptLifecycle)},
 
 			{name: "rota", summary: "manage shifts"},
-			{"rota import", "FILE", "replace a department's shifts from a calendar or spreadsheet", "rota.ics --department maps --dry-run", withDir(rotaImport)},
+			{"rota import", "FILE", "replace a department's shifts from a calendar or spreadsheet", "rota.ics --department maps --dry-run", withDir(rotaImport().run)},
 			{"rota list", "", "list a department's shifts", "--department maps", withDir(rotaList)},
 			{"rota clear", "", "remove a department's shifts, so that all its staff are on duty while it is open", "--department maps", withDir(rotaClear)},
 

@@ -101,6 +101,14 @@ func (c importCommand) run(ctx context.Context, in *invocation) error {
 		return err
 	}
 
+	var target adminapi.RotaResult
+	if c.kind == desk.ImportedRota {
+		if target, err = fetchRota(ctx, in, a.Department); err != nil {
+			return err
+		}
+		a.Department = target.Department.ID
+	}
+
 	f.grantsAccess = c.grantsAccess()
 	a.Name = filepath.Base(f.name)
 	send := func(overrides sheet.Overrides, dryRun bool) (adminapi.ImportResult, error) {
@@ -134,6 +142,14 @@ func (c importCommand) run(ctx context.Context, in *invocation) error {
 	}
 	if r.Access != "" {
 		fmt.Fprintln(in.stderr, r.Access)
+	}
+
+	if c.kind == desk.ImportedRota && r.Shifts == 0 {
+		return fmt.Errorf("%s has no future shifts for %s; nothing was changed (refdesk rota clear empties a rota)",
+			f.name, target.Department.Name)
+	}
+	if r.Rota != nil {
+		in.printRotaPreview(r.Rota)
 	}
 
 	fmt.Fprint(in.stdout, r.Summary)

@@ -17,11 +17,5 @@ func questionsImport() importCommand {
 
 func questionsFlags(in *invocation, a *adminapi.ImportArgs) (check func() error) {
 	in.flags.StringVar(&a.Department, "department", "", "department to import into (default: the desk's default department)")
-	dates := in.datesFlag()
-
-	return func() error {
-		a.DayFirst = *dates == "day"
-		a.MonthFirst = *dates == "month"
-		return checkDates(*dates)
-	}
+	return in.datesFlag(a)
 }

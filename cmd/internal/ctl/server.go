@@ -155,7 +155,7 @@ func (s *Server) handle(ctx context.Context, r io.Reader) response {
 	if !ok {
 		return response{Error: fmt.Sprintf("this node does not know the command %q; use the refdesk program that the node runs", req.Cmd), Code: UnknownCommand}
 	}
-	if req.Version < Version && slices.Contains(wholeRecordCommands, req.Cmd) {
+	if req.Version < Version && slices.Contains(currentCLICommands, req.Cmd) {
 		return response{Error: errOlderCLI.Text, Code: errOlderCLI.Code}
 	}
 

@@ -13,9 +13,10 @@ import (
 // any other.
 const Version = desk.Level
 
-// wholeRecordCommands replace a stored record with the one that the CLI sends. A node refuses them
-// from an older CLI, which would blank the fields that it does not know.
-var wholeRecordCommands = []string{"department set", "library set", "rota set"}
+// currentCLICommands are those that a node refuses from an older CLI. Some replace a stored record, in
+// which it would blank the fields that it does not know. The others are the steps of an import, whose
+// results it could misread.
+var currentCLICommands = []string{"department set", "library set", "rota set", "rota get", "upload", "import"}
 
 // argumentsSince has a Version from which nodes know all arguments of a command. An older node would
 // ignore the others without an error. Add or raise an entry when a command's arguments gain a field.
@@ -23,7 +24,7 @@ var argumentsSince = map[string]uint64{
 	"department add":   17,
 	"department field": 17,
 	"department set":   17,
-	"import":           17,
+	"import":           18,
 	"library set":      17,
 	"mail add":         17,
 	"mail set":         17,
@@ -35,18 +36,19 @@ var argumentsSince = map[string]uint64{
 	"staff address":    17,
 	"staff set":        17,
 	"staff unlink":     17,
+	"upload":           18,
 }
 
 var (
 	errOlderCLI = &Error{
 		Code: "older-cli",
-		Text: "this refdesk program is older than the node, and would blank the settings that it doesn't know; " +
-			"run the command with the program that the node runs",
+		Text: "this refdesk program is older than the node, and could lose what it doesn't know, so nothing was changed; " +
+			"restart the node if you have just installed this release, or run the command with the program that the node runs",
 	}
 	errOlderNode = &Error{
 		Code: "older-node",
-		Text: "the node runs an older release than this refdesk program, and could ignore part of the command; " +
-			"finish the upgrade first, or run the command with the program that the node runs",
+		Text: "the node runs an older release than this refdesk program, and could ignore part of the command, so nothing was changed; " +
+			"restart the node to finish the upgrade, or run the command with the program that the node runs",
 	}
 )
 

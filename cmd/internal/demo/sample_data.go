@@ -96,7 +96,9 @@ func addSampleRota(s *seeder) error {
 		return s.err
 	}
 
-	for _, who := range current.Staff {
+	var staff []adminapi.StaffResult
+	s.call("list the staff", "staff list", nil, &staff)
+	for _, who := range staff {
 		_, rotaOnly := sample.Staff()[who.Account]
 		if !rotaOnly && slices.Equal(who.Departments, []string{sample.Department}) {
 			change := adminapi.StaffArgs{Account: who.Account, Departments: []string{sample.Department, digital}}

@@ -133,7 +133,7 @@ var adminCommands = map[string][]string{
 		"sms set", "sms remove", "webhook add", "webhook remove", "mail skipped", "clock confirm", "api-key add", "api-key revoke",
 	},
 	"it has nothing to do with patrons' data": {
-		"status", "audit", "erase list", "job", "key change state", "department get", "department list", "rota get", "rota set", "rota try", "setting get", "campus preview", "faq add", "faq list",
+		"status", "audit", "erase list", "job", "key change state", "department get", "department list", "rota get", "rota set", "setting get", "campus preview", "faq add", "faq list",
 		"faq picture", "upload", "canned list", "mail list", "mail test", "mail code", "staff list", "staff namesakes", "library link", "library list",
 		"department field", "library unowned", "library plan", "sample forward", "sample faq", "sample phrasing", "sample sms", "push test",
 		"clock", "reload", "search model", "sms list", "sms test", "webhook list", "webhook test", "api-key list", "sample feature", "sample revision",

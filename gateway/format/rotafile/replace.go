@@ -32,12 +32,15 @@ func (in Imported) Changes() (added, removed []string) {
 	return rota.DiffShifts(in.replaced, in.Shifts)
 }
 
-// Notes describes the stored shifts that stay and the file's past shifts in sentences, or returns "".
-func (in Imported) Notes() string {
-	if in.Over == 0 {
-		return in.Stays
+// Summary counts what changes, what stays and what is past. addedLabel is the word for the new shifts.
+func (in Imported) Summary(addedLabel string) string {
+	added, removed := in.Changes()
+	text := fmt.Sprintf("%d %s, %d removed, %d unchanged. %s", len(added), addedLabel, len(removed), len(in.Shifts)-len(added), in.Stays)
+	text = strings.TrimSpace(text)
+	if in.Over > 0 {
+		text += fmt.Sprintf(" Past shifts skipped: %d.", in.Over)
 	}
-	return strings.TrimSpace(fmt.Sprintf("%s Past shifts skipped: %d.", in.Stays, in.Over))
+	return text
 }
 
 // replace decides which stored shifts stay beside those of the file, and fits both into a rota.

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package importer imports FAQs, saved replies, staff, the patron directory, recorded questions,
-// and chats and tickets exported from another system.
+// rotas, and chats and tickets exported from another system.
 //
 // The web UI and the CLI use the same steps for all of them. Importer.Plan turns a file into a Plan,
 // which shows how the file was parsed, what would change and which rows are skipped. Plan.Apply
@@ -24,6 +24,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/gateway/format/conversationfile"
 	"refdesk/gateway/format/faqfile"
+	"refdesk/gateway/format/rotafile"
 	"refdesk/gateway/format/savedreplyfile"
 	"refdesk/gateway/format/sheet"
 	"refdesk/gateway/format/stafffile"
@@ -76,6 +77,8 @@ func KindOf(k desk.ImportKind) Kind {
 		}
 	case desk.ImportedQuestions:
 		return questionsKind()
+	case desk.ImportedRota:
+		return Kind{Noun: "shift", Headings: rotafile.Headings(), MaxFile: rotafile.MaxFile, plan: planRota}
 	case desk.ImportedPatrons:
 		return Kind{
 			Noun:     "person",
@@ -104,6 +107,8 @@ type Importer struct {
 	Patrons Patrons                                                  // nil if there is no directory
 	Files   desk.Blobs                                               // stores FAQ images and import files
 	Web     *http.Client                                             // downloads FAQ images; see NewPictureClient
+
+	SetRota func(context.Context, *desk.Rota, []desk.Shift) error // see adminops.Manager.SetRota
 }
 
 // Patrons is the patron directory.

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/format/rotafile"
 	"refdesk/gateway/format/sheet"
 	"refdesk/gateway/wording"
 )
@@ -27,8 +28,10 @@ type Plan struct {
 	Undo               bool // the applied import can be undone
 	Conversations      *Conversations
 	Questions          *Questions
-	Pictures           []string // URLs of the FAQ images that are still on other sites
-	Redirects          int      // published FAQs with an old ID or URL
+	Rota               rotafile.Imported
+	PreviewRota        func(context.Context) (*RotaPreview, error) // set if Rota has shifts
+	Pictures           []string                                    // URLs of the FAQ images that are still on other sites
+	Redirects          int                                         // published FAQs with an old ID or URL
 
 	describe    func(*Plan) string
 	accessLabel string         // introduces the counts in access

@@ -23,7 +23,7 @@ type AppliedImport struct {
 // Undoable returns the imports of a kind that r's actor can still undo, newest first.
 func Undoable(r desk.Reader, kind desk.ImportKind, now desk.Time) (out []AppliedImport) {
 	switch kind {
-	case desk.ImportedPatrons: // can't be undone: earlier directories are not retained
+	case desk.ImportedPatrons, desk.ImportedRota: // can't be undone: earlier versions are not retained
 	case desk.ImportedFAQs, desk.ImportedStaff, desk.ImportedSavedReplies:
 		noun := KindOf(kind).Noun
 		for _, x := range r.ItemImports(kind) {

@@ -109,7 +109,6 @@ func (s *Server) Handlers() map[string]ctl.Handler {
 		"sample sms":       handle(s.addSampleSMS),
 		"rota get":         handle(s.getRota),
 		"rota set":         handle(s.setRota),
-		"rota try":         view(s, s.tryRota),
 		"setting set":      handle(s.setSetting),
 		"campus preview":   withoutArgs(s.previewCampusOnly),
 		"setting get":      view(s, getSetting),

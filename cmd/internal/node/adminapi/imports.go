@@ -29,7 +29,7 @@ type ImportArgs struct {
 	Kind       desk.ImportKind
 	Holds      desk.ImportKind // chats or tickets; empty to detect
 	Columns    sheet.Overrides
-	Department string // fallback for chats and tickets; empty for the default department
+	Department string // of a rota; for chats and tickets the fallback, or empty for the default department
 	Library    string // for patrons; empty for the whole desk
 	DayFirst   bool
 	MonthFirst bool
@@ -51,7 +51,13 @@ type ImportResult struct {
 	Undo    bool     // the import can be undone
 
 	Holds desk.ImportKind // whether conversations were read as chats or tickets; empty if none is new
+
+	Shifts int          // future shifts in a rota's file
+	Rota   *RotaPreview // set by a dry run that has Shifts
 }
+
+// RotaPreview is the effect that importing a rota would have.
+type RotaPreview = importer.RotaPreview
 
 // ImportHeadings returns the columns that an import of the given kind recognizes.
 func ImportHeadings(kind desk.ImportKind) sheet.Headings { return importer.KindOf(kind).Headings }
@@ -62,8 +68,11 @@ func MaxImportSize(kind desk.ImportKind) int64 { return importer.KindOf(kind).Ma
 // CheckImportSize fails if a file of this size is too large for a kind of import.
 func CheckImportSize(kind desk.ImportKind, size int64) error {
 	advice := "split it, and import the parts separately"
-	if kind == desk.ImportedPatrons { // each import replaces the directory
+	switch kind {
+	case desk.ImportedPatrons: // each import replaces the directory
 		advice = "remove unneeded columns"
+	case desk.ImportedRota:
+		advice = "export fewer weeks"
 	}
 	return sheet.TableKind{Bytes: MaxImportSize(kind), Large: advice}.CheckSize(size)
 }
@@ -99,6 +108,7 @@ func (a ImportArgs) file(data []byte) *importer.File {
 func importResult(p *importer.Plan) ImportResult {
 	r := ImportResult{Report: p.Report, Summary: p.Summary(), Access: p.Access(), Changes: p.New + p.Changed}
 	r.Undo = p.Undo && r.Changes > 0
+	r.Shifts = len(p.Rota.Shifts)
 	if p.Conversations != nil && p.Conversations.New > 0 {
 		r.Holds = p.Conversations.Kind
 	}
@@ -155,11 +165,17 @@ func (s *Server) importFile(ctx context.Context, a ImportArgs, report jobs.Repor
 			p.Warn(0, "the picture %.300s is still on the old service; --copy-pictures copies it", picture)
 		}
 	}
-	if err == nil && a.Try {
-		noteOverwrites(p)
+	if err != nil {
+		return r, err
 	}
-	if err != nil || a.Try {
-		return importResult(p), err
+
+	if a.Try {
+		noteOverwrites(p)
+		r = importResult(p)
+		if r.Shifts > 0 {
+			r.Rota, err = p.PreviewRota(ctx)
+		}
+		return r, err
 	}
 
 	report("import it", 0, 0)
@@ -203,6 +219,7 @@ func (s *Server) adminImporter() *importer.Importer {
 		Patrons: s.Directory,
 		Files:   s.Store.Files,
 		Web:     s.PictureClient,
+		SetRota: s.manager().SetRota,
 	}
 }
 

@@ -73,6 +73,10 @@ func TestOlderCLI(t *testing.T) {
 				older.assertRefused(refusal, "library", "set", "north", "--departments", "maps")
 			}
 			older.assertRefused(refusal, "rota", "clear", "--department", "maps")
+			if commit == compat.LastRelease {
+				older.assertRefused("restart the node", "rota", "import", writePlainFile(t, "who,days,from,to\nana,mon,9,13\n"), "--dry-run")
+				older.assertRefused("restart the node", "replies", "import", writePlainFile(t, "name,text\ncoffee,Open.\n"))
+			}
 			older.assertSucceeds("Map Room", "dept", "list")
 		})
 	}
@@ -104,7 +108,9 @@ func TestOlderNode(t *testing.T) {
 				return
 			}
 
-			current.assertSucceeds("1 new", "replies", "import", table, "--encoding", "macintosh", "--answer", "hidden=skip")
+			current.assertRefused("restart the node", "replies", "import", table, "--encoding", "macintosh", "--answer", "hidden=skip")
+			current.assertRefused("restart the node", "rota", "import", writePlainFile(t, "who,days,from,to\nana,mon,9,13\n"))
+			current.assertSucceeds("has no rota", "rota", "list")
 			current.assertSucceeds("Enquiries", "dept", "set", "reference", "--name", "Enquiries")
 		})
 	}

@@ -3,6 +3,7 @@
 package rotas
 
 import (
+	"bytes"
 	"cmp"
 	"errors"
 	"fmt"
@@ -15,6 +16,7 @@ import (
 	"refdesk/gateway/format/rotafile"
 	"refdesk/gateway/format/sheet"
 	"refdesk/gateway/ops/adminops"
+	"refdesk/gateway/ops/importer"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 )
@@ -68,12 +70,12 @@ func (p *Pages) PreviewRota(w http.ResponseWriter, r *http.Request, who *session
 
 	if _, _, fileErr := r.FormFile("file"); fileErr == nil {
 		data.View = importView
-		var imported rotafile.Imported
-		imported, err = p.readRotaFile(r, who, schedule)
-		shifts = imported.Rota()
-		out.Note = summarizeRotaImport(imported)
-		data.Mapping = form.NewMapping(&imported.Report, rotaFields, form.ReadMapping(r))
-		out.describeFile(imported.Report, data.Mapping.Ignored)
+		var plan *importer.Plan
+		plan, err = p.planImport(r, who, schedule)
+		shifts = plan.Rota.Rota()
+		out.Note = plan.Rota.Summary("added")
+		data.Mapping = form.NewMapping(&plan.Report, rotaFields, form.ReadMapping(r))
+		out.describeFile(plan.Report, data.Mapping.Ignored)
 	} else {
 		data.Form, err = p.readShift(r, who)
 		if err == nil {
@@ -167,65 +169,49 @@ func (f *shiftForm) savedIn(r *http.Request, schedule *desk.Rota) (shift desk.Sh
 	return shift, len(missing) == 0
 }
 
-// readRotaFile parses an upload as a department's shifts. An unusable file yields a validation
-// error.
-func (p *Pages) readRotaFile(
-	r *http.Request, who *session.Identity, schedule *desk.Rota,
-) (imported rotafile.Imported, err error) {
+// planImport plans the import of an upload. An unusable file yields a validation error. The plan is never nil.
+func (p *Pages) planImport(r *http.Request, who *session.Identity, schedule *desk.Rota) (*importer.Plan, error) {
 	data, err := readUpload(r, "file")
 	if err != nil {
-		return imported, form.Invalid("Please choose a calendar (.ics) or a spreadsheet (.csv).", "file").Err()
+		return &importer.Plan{}, form.Invalid("Please choose a calendar (.ics) or a spreadsheet (.csv).", "file").Err()
 	}
 
-	order := map[string]rota.DateOrder{"day": rota.DayFirst, "month": rota.MonthFirst}[r.PostFormValue("dates")]
-	var parseErr error
-	err = p.View(r.Context(), who.Actor, func(rd desk.Reader) error {
-		dept, err := rd.Department(schedule.Department)
-		if err != nil {
-			return err
-		}
-		o := rotafile.ImportOptions{
-			Order:     order,
-			Overrides: sheet.OverridesFrom(form.ReadMapping(r)),
-			Review:    r.PostFormValue("review") != "",
-			Current:   schedule.Shifts,
-			Special:   rota.SpecialHoursOf(rd, dept.ID),
-			KeepEnded: rd.CanArchiveShifts(),
-		}
-		imported, parseErr = rotafile.Import(data, *dept, rd.StaffList(), p.Config.Now(), o)
-		if choices, added := form.WithPresetEncoding(form.ReadMapping(r), parseErr); added {
-			o.Overrides = sheet.OverridesFrom(choices)
-			imported, parseErr = rotafile.Import(data, *dept, rd.StaffList(), p.Config.Now(), o)
-		}
+	read := func(choices []desk.FieldValue) (*importer.Plan, error) {
+		f := &importer.File{Body: bytes.NewReader(data), Review: r.PostFormValue("review") != "", Import: desk.Import{
+			Columns:     choices,
+			Departments: []desk.FieldValue{{Value: schedule.Department}},
+			DayFirst:    r.PostFormValue("dates") == "day",
+			MonthFirst:  r.PostFormValue("dates") == "month",
+			At:          p.Now(),
+		}}
+		return p.importerFor(r, who).Plan(r.Context(), desk.ImportedRota, f)
+	}
 
-		form.OfferEncodings(&imported.Report, parseErr)
-		return nil
-	})
+	plan, err := read(form.ReadMapping(r))
+	if choices, added := form.WithPresetEncoding(form.ReadMapping(r), err); added {
+		plan, err = read(choices)
+	}
+	form.OfferEncodings(&plan.Report, err)
 
 	var ambiguous *rota.AmbiguousDates
 	why := ""
 	switch {
-	case err != nil:
-		return imported, err
-	case errors.As(parseErr, &ambiguous):
+	case errors.As(err, &ambiguous):
 		why = fmt.Sprintf("%s. Please choose the date order, or write it in the file as %s or %s.",
-			parseErr, rota.FormatISODate(ambiguous.Day), rota.FormatISODate(ambiguous.Month))
-	case parseErr != nil:
-		why = parseErr.Error() + "."
-	case len(imported.Shifts) == 0:
-		why = "this file has no future shifts." + formatRotaWarnings(imported)
+			err, rota.FormatISODate(ambiguous.Day), rota.FormatISODate(ambiguous.Month))
+	case errors.As(err, new(*importer.FileError)):
+		why = err.Error() + "."
+	case err == nil && len(plan.Rota.Shifts) == 0:
+		why = "this file has no future shifts." + formatRotaWarnings(plan.Report)
 	default:
-		return imported, nil
+		return plan, err
 	}
 
-	return imported, form.Invalid("Nothing was changed: "+why, "file").Err()
+	return plan, form.Invalid("Nothing was changed: "+why, "file").Err()
 }
 
-// summarizeRotaImport describes what an imported file changes, and what stays.
-func summarizeRotaImport(imported rotafile.Imported) string {
-	added, gone := imported.Changes()
-	counts := fmt.Sprintf("%d added, %d removed, %d unchanged.", len(added), len(gone), len(imported.Shifts)-len(added))
-	return strings.TrimSpace(counts + " " + imported.Notes())
+func (p *Pages) importerFor(r *http.Request, who *session.Identity) *importer.Importer {
+	return &importer.Importer{Store: p.Store, Actor: who.Actor, SetRota: p.FormManager(r, who).SetRota}
 }
 
 // rotaFields alternates the keys and labels of the fields in rotafile.Headings.

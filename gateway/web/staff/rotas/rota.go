@@ -15,7 +15,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
-	"refdesk/gateway/format/rotafile"
+	"refdesk/gateway/format/sheet"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
@@ -270,15 +270,15 @@ func rotaPath(r *http.Request, department string) string {
 
 // ImportRota handles POST /rota/{id}/import, which replaces the shifts from the upload's first date on.
 func (p *Pages) ImportRota(w http.ResponseWriter, r *http.Request, who *session.Identity, schedule *desk.Rota) error {
-	imported, err := p.readRotaFile(r, who, schedule)
+	plan, err := p.planImport(r, who, schedule)
 	if err == nil {
-		err = form.RequireEncoding(r, &imported.Report)
+		err = form.RequireEncoding(r, &plan.Report)
 	}
 	if err == nil {
-		err = form.RequireAnswers(&imported.Report)
+		err = form.RequireAnswers(&plan.Report)
 	}
 	if err == nil {
-		err = p.FormManager(r, who).SetRota(r.Context(), schedule, imported.Rota())
+		err = plan.Apply(r.Context(), p.importerFor(r, who), func(int, int) {})
 	}
 
 	var wrong form.ValidationError
@@ -286,15 +286,15 @@ func (p *Pages) ImportRota(w http.ResponseWriter, r *http.Request, who *session.
 		return err
 	}
 	if wrong.Error != "" {
-		data := rotaData{View: importView, Mapping: form.NewMapping(&imported.Report, rotaFields, form.ReadMapping(r))}
+		data := rotaData{View: importView, Mapping: form.NewMapping(&plan.Report, rotaFields, form.ReadMapping(r))}
 		return p.showRota(w, r, who, data, form.Invalid(wrong.Error, "file").Err())
 	}
-	message := "Rota imported: " + summarizeRotaImport(imported) + formatRotaWarnings(imported)
+	message := "Rota imported: " + plan.Rota.Summary("added") + formatRotaWarnings(plan.Report)
 	return p.RedirectWithSuccess(w, r, rotaPath(r, schedule.Department), message)
 }
 
 // formatRotaWarnings describes the first three lines that could not be parsed, and counts the rest.
-func formatRotaWarnings(in rotafile.Imported) string {
+func formatRotaWarnings(in sheet.Report) string {
 	out := ""
 	for i, m := range in.Remarks {
 		if i == 3 {
