@@ -115,7 +115,8 @@ func (c importCommand) run(ctx context.Context, in *invocation) error {
 		defer in.progress.end()
 		a.Columns = overrides
 		a.Try = dryRun
-		return adminapi.Import(ctx, in.dir, data, a, in.progress.update)
+		r, err := adminapi.Import(ctx, in.dir, data, a, in.progress.update)
+		return r, addFlagHints(r.Report, err)
 	}
 
 	preview := func(overrides sheet.Overrides) (sheet.Report, error) {

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/node/adminapi"
 	"refdesk/gateway/format/sheet"
 )
@@ -44,6 +45,30 @@ func columnChoiceHint(r sheet.Report) string {
 
 	// Only a tally has several.
 	return fmt.Sprintf("\n  if the headings are topics, add %s\n  to ignore them, add %s", mapTo(sheet.TopicHeading), mapTo(""))
+}
+
+// addFlagHints names the flags that settle a report's warnings and questions, and returns err with its own.
+func addFlagHints(r sheet.Report, err error) error {
+	for i, w := range r.Remarks {
+		switch w.Code {
+		case sheet.AssumedDateOrder:
+			r.Remarks[i].Text += " (--dates day)"
+		case sheet.AssumedGroup:
+			r.Remarks[i].Text += fmt.Sprintf(" (--map %q)", w.Heading+"=")
+		case sheet.RemotePicture:
+			r.Remarks[i].Text += "; --copy-pictures copies it"
+		}
+	}
+	for i, d := range r.Doubts {
+		if d.ID == "library" {
+			r.Doubts[i].Cause += " (in a command, with --library)"
+		}
+	}
+
+	if ctl.Code(err) == adminapi.CodeAmbiguousDates {
+		return fmt.Errorf("%w; specify --dates day or --dates month", err)
+	}
+	return err
 }
 
 // printKindAdvice says how to override the choice between chats and tickets, unless the file states it.

@@ -4,7 +4,6 @@ package main
 
 import (
 	"encoding/json"
-	"errors"
 	"fmt"
 	"maps"
 	"os"
@@ -13,6 +12,8 @@ import (
 	"text/tabwriter"
 
 	"refdesk/cluster/lib/textutil"
+	"refdesk/cmd/internal/ctl"
+	"refdesk/cmd/internal/node/adminapi"
 	"refdesk/gateway/format/sheet"
 )
 
@@ -247,8 +248,8 @@ func fieldList(names sheet.Headings) string {
 // withMappingHint says how to map the columns or values of a file that was rejected.
 func (f fileFlags) withMappingHint(err error, r sheet.Report) error {
 	switch {
-	case strings.Contains(err.Error(), "--dates"):
-	case errors.Is(err, sheet.ErrOpenQuestions):
+	case ctl.Code(err) == adminapi.CodeAmbiguousDates:
+	case ctl.Code(err) == adminapi.CodeOpenQuestions:
 		return doubtsError(r.OpenDoubts())
 	case r.MustChoose != "":
 		return fmt.Errorf("%w:%s", err, columnChoiceHint(r))

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 
+	"refdesk/cmd/internal/ctl"
+	"refdesk/cmd/internal/node/adminapi"
 	"refdesk/gateway/format/sheet"
 )
 
@@ -81,7 +83,7 @@ func (a *prompter) askColumns(ctx context.Context, f fileFlags, r sheet.Report, 
 	headings := r.UnmappedColumns(overrides)
 	lacksField := fileErr != nil && len(r.Values) == 0
 	worthAsking := lacksField || f.strict || r.NeedsColumnReview(overrides)
-	if len(headings) == 0 || !worthAsking || (fileErr != nil && strings.Contains(fileErr.Error(), "--dates")) {
+	if len(headings) == 0 || !worthAsking || ctl.Code(fileErr) == adminapi.CodeAmbiguousDates {
 		return false, nil
 	}
 

@@ -87,8 +87,8 @@ func newMapper(rows *sheet.Table, o Options, report *sheet.Report) *mapper {
 func explainGroups(report *sheet.Report, overrides sheet.Overrides) {
 	for _, c := range report.Columns {
 		if c.Holds == sheet.GroupField && overrides[sheet.Key(c.Heading)] == "" {
-			report.Warn(0, "the column «%.60s» may restrict access, so check how its values are mapped; if it is harmless, "+
-				"ignore it (--map %q)", c.Heading, c.Heading+"=")
+			report.WarnAbout(sheet.AssumedGroup, c.Heading, 0,
+				"the column «%.60s» may restrict access, so check how its values are mapped; if it is harmless, ignore it", c.Heading)
 		}
 	}
 }

@@ -42,7 +42,20 @@ type Column struct{ Heading, Holds string }
 type Warning struct {
 	Line int // first line of the row, from 1; 0 for the whole file
 	Text string
+
+	Code    WarningCode `json:",omitempty"`
+	Heading string      `json:",omitempty"` // the column that Code is about, if any
 }
+
+// WarningCode identifies a warning that an option settles, so that the CLI can name its flag.
+type WarningCode string
+
+// The codes of warnings.
+const (
+	AssumedDateOrder WarningCode = "assumed-date-order"
+	AssumedGroup     WarningCode = "assumed-group" // a column is read as GroupField
+	RemotePicture    WarningCode = "remote-picture"
+)
 
 const (
 	maxRemarks    = 1000
@@ -53,11 +66,18 @@ const (
 
 // Warn adds a warning without counting the row as skipped.
 func (r *Report) Warn(line int, format string, args ...any) {
+	r.WarnAbout("", "", line, format, args...)
+}
+
+// WarnAbout is like Warn, for a warning that has a code.
+func (r *Report) WarnAbout(code WarningCode, heading string, line int, format string, args ...any) {
 	if len(r.Remarks) == maxRemarks {
 		r.More++
 		return
 	}
-	r.Remarks = append(r.Remarks, Warning{Line: line, Text: desk.CutBytes(fmt.Sprintf(format, args...), maxRemarkSize)})
+
+	text := desk.CutBytes(fmt.Sprintf(format, args...), maxRemarkSize)
+	r.Remarks = append(r.Remarks, Warning{Line: line, Text: text, Code: code, Heading: heading})
 }
 
 // Skip counts a row as skipped and records the reason.

@@ -92,7 +92,7 @@ func (d *Importer) patronsToReplace(ctx context.Context, f *File, report *sheet.
 	if library == "" && len(owners) > 0 {
 		doubt := sheet.OpenQuestion{
 			ID:    "library",
-			Cause: "no library could see these patrons unless you choose theirs (in a command, with --library)",
+			Cause: "no library could see these patrons unless you choose theirs",
 		}
 		for _, l := range owners {
 			doubt.Options = append(doubt.Options, sheet.Option{ID: l.ID, Label: l.Name})

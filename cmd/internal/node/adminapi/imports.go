@@ -7,7 +7,6 @@ import (
 	"context"
 	"crypto/rand"
 	"errors"
-	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -37,13 +36,12 @@ type ImportArgs struct {
 	Try        bool // dry run
 
 	CopyPictures bool // see importer.File
-	Explain      bool // return an error in the file as ImportResult.Problem, with the report
 }
 
 // ImportResult reports how a file was parsed and what was imported.
 type ImportResult struct {
 	sheet.Report
-	Problem string // see ImportArgs.Explain
+	Problem *ctl.Error // why the file was refused; a job's own error would lose the report and the code
 	Summary string
 	Access  string   // see importer.Plan.Access
 	First   []string // the first new or changed items
@@ -58,6 +56,30 @@ type ImportResult struct {
 
 // RotaPreview is the effect that importing a rota would have.
 type RotaPreview = importer.RotaPreview
+
+// Codes of ImportResult.Problem.
+const (
+	CodeInvalidFile    = "invalid-file"
+	CodeAmbiguousDates = "ambiguous-dates" // set ImportArgs.DayFirst or MonthFirst
+	CodeOpenQuestions  = "open-questions"  // see sheet.Report.OpenDoubts
+)
+
+// failedImport returns a problem with the file as a result, and any other error as it is.
+func failedImport(p *importer.Plan, err error) (r ImportResult, _ error) {
+	code := CodeInvalidFile
+	switch {
+	case errors.As(err, new(*rota.AmbiguousDates)):
+		code = CodeAmbiguousDates
+	case errors.Is(err, sheet.ErrOpenQuestions):
+		code = CodeOpenQuestions
+	case !errors.As(err, new(*importer.FileError)):
+		return r, err
+	}
+
+	r = importResult(p)
+	r.Problem = &ctl.Error{Code: code, Text: err.Error()}
+	return r, nil
+}
 
 // ImportHeadings returns the columns that an import of the given kind recognizes.
 func ImportHeadings(kind desk.ImportKind) sheet.Headings { return importer.KindOf(kind).Headings }
@@ -152,23 +174,15 @@ func (s *Server) importFile(ctx context.Context, a ImportArgs, report jobs.Repor
 	}
 
 	p, err := d.Plan(ctx, a.Kind, f)
-	if _, ok := errors.AsType[*rota.AmbiguousDates](err); ok {
-		err = fmt.Errorf("%w; specify --dates day or --dates month", err)
-	}
-	if _, ok := errors.AsType[*importer.FileError](err); ok && a.Explain {
-		r = importResult(p)
-		r.Problem = err.Error()
-		return r, nil
-	}
-	if err == nil && !a.CopyPictures {
-		for _, picture := range p.Pictures {
-			p.Warn(0, "the picture %.300s is still on the old service; --copy-pictures copies it", picture)
-		}
-	}
 	if err != nil {
-		return r, err
+		return failedImport(p, err)
 	}
 
+	if !a.CopyPictures {
+		for _, picture := range p.Pictures {
+			p.WarnAbout(sheet.RemotePicture, "", 0, "the picture %.300s is still on the old service", picture)
+		}
+	}
 	if a.Try {
 		noteOverwrites(p)
 		r = importResult(p)
@@ -180,12 +194,10 @@ func (s *Server) importFile(ctx context.Context, a ImportArgs, report jobs.Repor
 
 	report("import it", 0, 0)
 	err = p.Apply(ctx, d, func(done, of int) { report("import it", done, of) })
-	if errors.Is(err, sheet.ErrOpenQuestions) && a.Explain {
-		r = importResult(p)
-		r.Problem = err.Error()
-		return r, nil
+	if err != nil {
+		return failedImport(p, err)
 	}
-	if err == nil && a.Kind == desk.ImportedChats {
+	if a.Kind == desk.ImportedChats {
 		var i *desk.Import
 		i, err = s.awaitImport(ctx, f.ID, report)
 		if err != nil {
@@ -269,7 +281,7 @@ func (s *Server) undoImport(ctx context.Context, a UndoArgs, report jobs.Reporte
 }
 
 // Import sends a file to the node running in dir and imports it. An import of chats or tickets
-// continues even if ctx is cancelled.
+// continues even if ctx is cancelled. If the node refuses the file, the error is the result's Problem.
 func Import(
 	ctx context.Context, dir string, file []byte, a ImportArgs, report jobs.Progress,
 ) (r ImportResult, err error) {
@@ -284,14 +296,9 @@ func Import(
 		return r, err
 	}
 
-	a.Explain = true
 	r, err = jobs.Run[ImportResult](ctx, dir, "import", a, report)
-	switch r.Problem {
-	case "":
-	case sheet.ErrOpenQuestions.Error():
-		err = sheet.ErrOpenQuestions
-	default:
-		err = errors.New(r.Problem)
+	if r.Problem != nil {
+		return r, r.Problem
 	}
 	return r, err
 }
