@@ -71,6 +71,9 @@ const (
 	// featureArchivedShifts lets a rota import keep ended shifts; see Shift.Archived.
 	featureArchivedShifts feature = level18
 
+	// featureStagedRotas lets SetImport hold the file of a rota.
+	featureStagedRotas feature = level18
+
 	// featureSweepSent lets the leader delete notices, and erased or anonymised emails, from Sent folders.
 	featureSweepSent feature = level18
 

@@ -120,9 +120,12 @@ type SetImport struct {
 
 func (x *SetImport) fileHashes() []string { return []string{x.File} }
 
-func (x *SetImport) check() error {
+func (x *SetImport) check(s *state) error {
 	kinds := []ImportKind{
 		ImportedChats, ImportedTickets, ImportedFAQs, ImportedPatrons, ImportedStaff, ImportedSavedReplies, ImportedQuestions,
+	}
+	if s.has(featureStagedRotas) {
+		kinds = append(kinds, ImportedRota)
 	}
 
 	switch {
@@ -148,7 +151,7 @@ func (x *SetImport) apply(s *state) (Result, error) {
 	if err := s.authorize(ImportRecords, AccessObject{}); err != nil {
 		return Result{}, err
 	}
-	if err := x.check(); err != nil {
+	if err := x.check(s); err != nil {
 		return Result{}, err
 	}
 	if err := s.checkImportTargets(x.Departments); err != nil {

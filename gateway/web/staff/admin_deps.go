@@ -64,7 +64,7 @@ func (p *Pages) addAdminPages(d AdminDeps, uploads *files.Service) {
 		StaffDomain: d.Connect.Library,
 	})
 	p.replies = savedreplies.New(s)
-	p.rotas = rotas.New(s)
+	p.rotas = rotas.New(s, d.Files)
 	p.stats = statistics.New(s, statistics.Deps{Files: d.Files, FeedFetched: d.StatsFetched})
 	p.system = system.New(s, system.Deps{
 		Connect:  d.Connect,

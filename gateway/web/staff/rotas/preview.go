@@ -3,9 +3,7 @@
 package rotas
 
 import (
-	"bytes"
 	"cmp"
-	"errors"
 	"fmt"
 	"net/http"
 	"slices"
@@ -68,10 +66,14 @@ func (p *Pages) PreviewRota(w http.ResponseWriter, r *http.Request, who *session
 	var shifts []desk.Shift
 	var err error
 
-	if _, _, fileErr := r.FormFile("file"); fileErr == nil {
+	if _, _, fileErr := r.FormFile("file"); fileErr == nil || r.PostFormValue("staged") != "" {
 		data.View = importView
 		var plan *importer.Plan
-		plan, err = p.planImport(r, who, schedule)
+		plan, err = p.planImport(r, who, schedule, &data.Upload)
+		if r.PostFormValue("do") == "try" { // the scripts' previews leave the file in its input
+			p.stage(r, who, &data.Upload, &plan.Report)
+		}
+
 		shifts = plan.Rota.Rota()
 		out.Note = plan.Rota.Summary("added")
 		data.Mapping = form.NewMapping(&plan.Report, rotaFields, form.ReadMapping(r))
@@ -167,59 +169,4 @@ func (f *shiftForm) savedIn(r *http.Request, schedule *desk.Rota) (shift desk.Sh
 	}
 	missing, _ := rota.DiffShifts(schedule.Shifts, []desk.Shift{shift})
 	return shift, len(missing) == 0
-}
-
-// planImport plans the import of an upload. An unusable file yields a validation error. The plan is never nil.
-func (p *Pages) planImport(r *http.Request, who *session.Identity, schedule *desk.Rota) (*importer.Plan, error) {
-	data, err := readUpload(r, "file")
-	if err != nil {
-		return &importer.Plan{}, form.Invalid("Please choose a calendar (.ics) or a spreadsheet (.csv).", "file").Err()
-	}
-
-	read := func(choices []desk.FieldValue) (*importer.Plan, error) {
-		f := &importer.File{Body: bytes.NewReader(data), Review: r.PostFormValue("review") != "", Import: desk.Import{
-			Columns:     choices,
-			Departments: []desk.FieldValue{{Value: schedule.Department}},
-			DayFirst:    r.PostFormValue("dates") == "day",
-			MonthFirst:  r.PostFormValue("dates") == "month",
-			At:          p.Now(),
-		}}
-		return p.importerFor(r, who).Plan(r.Context(), desk.ImportedRota, f)
-	}
-
-	plan, err := read(form.ReadMapping(r))
-	if choices, added := form.WithPresetEncoding(form.ReadMapping(r), err); added {
-		plan, err = read(choices)
-	}
-	form.OfferEncodings(&plan.Report, err)
-
-	var ambiguous *rota.AmbiguousDates
-	why := ""
-	switch {
-	case errors.As(err, &ambiguous):
-		why = fmt.Sprintf("%s. Please choose the date order, or write it in the file as %s or %s.",
-			err, rota.FormatISODate(ambiguous.Day), rota.FormatISODate(ambiguous.Month))
-	case errors.As(err, new(*importer.FileError)):
-		why = err.Error() + "."
-	case err == nil && len(plan.Rota.Shifts) == 0:
-		why = "this file has no future shifts." + formatRotaWarnings(plan.Report)
-	default:
-		return plan, err
-	}
-
-	return plan, form.Invalid("Nothing was changed: "+why, "file").Err()
-}
-
-func (p *Pages) importerFor(r *http.Request, who *session.Identity) *importer.Importer {
-	return &importer.Importer{Store: p.Store, Actor: who.Actor, SetRota: p.FormManager(r, who).SetRota}
-}
-
-// rotaFields alternates the keys and labels of the fields in rotafile.Headings.
-var rotaFields = []string{
-	"who", "Person or title", "given name", "First name", "family name", "Last name", "email", "Email",
-	"date", "Date", "days", "Weekdays", "from", "Start", "to", "End", "times", "Start and end", "end date", "End date",
-	"status", "Shift kind", "place", "Location", "notes", "Notes", "absent", "Absent or cancelled",
-	"substitute", "Substitute", "all day", "All day", "show as", "Show time as", "hours", "Paid hours",
-	"first", "First day", "last", "Last day", "except", "Exceptions",
-	sheet.DayHeading, "Day heading (grid)", sheet.TimeHeading, "Time heading (grid)", sheet.PersonHeading, "Person heading (grid)",
 }

@@ -6,7 +6,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"net/http"
 	"regexp"
 	"slices"
@@ -15,7 +14,6 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
-	"refdesk/gateway/format/sheet"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
@@ -26,6 +24,7 @@ import (
 type rotaData struct {
 	form.ValidationError
 	Mapping     *form.Mapping // of an uploaded file
+	Upload      upload
 	ID, Name    string
 	Zone        string
 	Departments []form.Choice
@@ -266,46 +265,4 @@ func rotaPath(r *http.Request, department string) string {
 		}
 	}
 	return path
-}
-
-// ImportRota handles POST /rota/{id}/import, which replaces the shifts from the upload's first date on.
-func (p *Pages) ImportRota(w http.ResponseWriter, r *http.Request, who *session.Identity, schedule *desk.Rota) error {
-	plan, err := p.planImport(r, who, schedule)
-	if err == nil {
-		err = form.RequireEncoding(r, &plan.Report)
-	}
-	if err == nil {
-		err = form.RequireAnswers(&plan.Report)
-	}
-	if err == nil {
-		err = plan.Apply(r.Context(), p.importerFor(r, who), func(int, int) {})
-	}
-
-	var wrong form.ValidationError
-	if err := wrong.CaptureError(err); err != nil {
-		return err
-	}
-	if wrong.Error != "" {
-		data := rotaData{View: importView, Mapping: form.NewMapping(&plan.Report, rotaFields, form.ReadMapping(r))}
-		return p.showRota(w, r, who, data, form.Invalid(wrong.Error, "file").Err())
-	}
-	message := "Rota imported: " + plan.Rota.Summary("added") + formatRotaWarnings(plan.Report)
-	return p.RedirectWithSuccess(w, r, rotaPath(r, schedule.Department), message)
-}
-
-// formatRotaWarnings describes the first three lines that could not be parsed, and counts the rest.
-func formatRotaWarnings(in sheet.Report) string {
-	out := ""
-	for i, m := range in.Remarks {
-		if i == 3 {
-			return out + fmt.Sprintf(" And %d more.", len(in.Remarks)-i+in.More)
-		}
-		if m.Line > 0 {
-			out += fmt.Sprintf(" Line %d: %s.", m.Line, m.Text)
-		} else {
-			out += " " + m.Text + "."
-		}
-	}
-
-	return out
 }

@@ -3,14 +3,18 @@
 // Package rotas serves the Rota page: shifts, swaps, rota imports and calendar feeds.
 package rotas
 
-import "refdesk/gateway/web/staff/session"
+import (
+	"refdesk/cluster/desk"
+	"refdesk/gateway/web/staff/session"
+)
 
 // Pages holds the handlers of the Rota page.
 type Pages struct {
 	*session.Service
+	files desk.Blobs // stages uploaded files
 }
 
 // New creates the pages.
-func New(s *session.Service) *Pages {
-	return &Pages{Service: s}
+func New(s *session.Service, files desk.Blobs) *Pages {
+	return &Pages{Service: s, files: files}
 }

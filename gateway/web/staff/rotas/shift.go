@@ -3,8 +3,6 @@
 package rotas
 
 import (
-	"errors"
-	"io"
 	"net/http"
 	"slices"
 	"strconv"
@@ -198,14 +196,4 @@ func shiftFormOf(shift *desk.Shift, index string) shiftForm {
 
 	f.Except = strings.Join(except, " ")
 	return f
-}
-
-// readUpload returns the contents of an uploaded file. The server has already limited its size.
-func readUpload(r *http.Request, field string) ([]byte, error) {
-	f, _, err := r.FormFile(field)
-	if err != nil {
-		return nil, err
-	}
-	data, err := io.ReadAll(f)
-	return data, errors.Join(err, f.Close())
 }
