@@ -106,3 +106,22 @@ func TestRotaImportKeepsOtherDatesAndRefusesDoubts(t *testing.T) {
 		t.Errorf("got the rota %q, want the first two shifts and not the deleted one", got)
 	}
 }
+
+func TestRotaImportKeepsEndedShifts(t *testing.T) {
+	testenv.SkipIfShort(t)
+	t.Parallel()
+	r := start(t, 1)
+	runOnFirstNode(t, r, "dept", "set", "reference", "--time-zone", "UTC")
+	day := func(offset int) string { return time.Now().UTC().AddDate(0, 0, offset).Format(time.DateOnly) }
+	importDaily := func(who, first string) string {
+		return runOnFirstNode(t, r, "rota", "import", writePlainFile(t, "who,days,from,to,first\n"+who+",mon-sun,9,13,"+first+"\n"))
+	}
+
+	importDaily("ana", day(-10))
+	if got, want := importDaily("ben", day(-3)), "Past shifts that stay: 1."; !strings.Contains(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+	if got, want := runOnFirstNode(t, r, "rota", "list"), "until "+day(-4); !strings.Contains(got, want) {
+		t.Errorf("got the rota %q, want Ana's shifts %s", got, want)
+	}
+}
