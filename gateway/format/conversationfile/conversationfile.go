@@ -102,6 +102,11 @@ func Read(r io.Reader, o Options) (*File, error) {
 
 		Prefixes:   strings.Fields("chat ticket conversation session case request"),
 		Unprefixed: []string{"name", "page"},
+		HasColumns: func(t *sheet.Table) bool {
+			detectColumns(t, o.Now)
+			hasText := t.Has("transcript", "question") || textColumn(t) != "" || len(unreadMessages(t)) > 0
+			return t.Has("opened", "sent") && hasText
+		},
 	})
 	if err != nil {
 		return nil, err

@@ -29,6 +29,11 @@ func tableKind(overrides sheet.Overrides) sheet.TableKind {
 		Overrides: overrides,
 		Names:     Headings(),
 		Prefixes:  []string{"faq", "kb", "knowledge", "article", "entry", "page"},
+
+		HasColumns: func(t *sheet.Table) bool {
+			detectFallbacks(t)
+			return missingField(t) == ""
+		},
 	}
 }
 
@@ -86,6 +91,32 @@ var (
 	fallbackAnswer   = regexp.MustCompile(`^(?:fulltext|resolution|html|a|(?:answer|body|content)(?:text|html|body))$`)
 )
 
+// detectFallbacks maps the columns that stand in for a missing question or answer.
+func detectFallbacks(rows *sheet.Table) {
+	rows.Detect(func(heading, _ string) string {
+		switch {
+		case fallbackQuestion.MatchString(heading) && !rows.Has("question"):
+			return "question"
+		case fallbackAnswer.MatchString(heading) && !rows.Has("answer"):
+			return "answer"
+		case heading == "introtext": // Joomla's text before "Read more"
+			return "short answer"
+		}
+		return ""
+	})
+}
+
+// missingField returns the first required field that has no column, or "".
+func missingField(rows *sheet.Table) string {
+	switch {
+	case !rows.Has("question"):
+		return "question"
+	case !rows.Has("answer", "short answer"):
+		return "answer"
+	}
+	return ""
+}
+
 // Table holds the parsed FAQs and the import report.
 type Table struct {
 	sheet.Report
@@ -116,18 +147,7 @@ func readTable(r io.Reader, o Options) (*Table, error) {
 		return &Table{}, err
 	}
 
-	rows.Detect(func(heading, _ string) string {
-		switch {
-		case fallbackQuestion.MatchString(heading) && !rows.Has("question"):
-			return "question"
-		case fallbackAnswer.MatchString(heading) && !rows.Has("answer"):
-			return "answer"
-		case heading == "introtext": // Joomla's text before "Read more"
-			return "short answer"
-		}
-		return ""
-	})
-
+	detectFallbacks(rows)
 	detectReviewColumns(rows)
 
 	if err := rows.CheckDateColumns("visible from", "visible until"); err != nil {
@@ -136,11 +156,9 @@ func readTable(r io.Reader, o Options) (*Table, error) {
 
 	t := &Table{Held: map[string]bool{}}
 	m := newMapper(rows, o, &t.Report)
-	for _, need := range []string{"question", "answer"} {
-		if !rows.Has(need) && (need != "answer" || !rows.Has("short answer")) {
-			t.MissingField = need
-			return t, fmt.Errorf("there is no column %q; the headings are %.300q", need, rows.Heads)
-		}
+	if need := missingField(rows); need != "" {
+		t.MissingField = need
+		return t, fmt.Errorf("there is no column %q; the headings are %.300q", need, rows.Heads)
 	}
 
 	t.noteLinkColumn(rows, o.Overrides)

@@ -88,6 +88,10 @@ func TestGridDiffersFromWhatItsAuthorSees(t *testing.T) {
 	for name, tc := range map[string]struct{ file, list, message string }{
 		"visible sheet wins a tie": {firstHidden(other, week), shifts, "«Sheet2» only, although «Sheet1» (hidden) looks the same"},
 		"hidden sheet fits best":   {firstHidden(week, "Ask before swapping"), shifts, "the sheet «Sheet1» is hidden"},
+		"hidden list is wider":     {firstHidden("who,days,time,place\nSuma,mon,9-10,Foyer", list), shifts, "also data in «Sheet1» (hidden)"},
+		"hidden list beside grid":  {firstHidden("who,days,time,place\nSuma,mon,9-10,Foyer", week), shifts, "also data in «Sheet1» (hidden)"},
+		"visible list of staff":    {firstHidden(list, "Name,Phone\nSuma,4711"), shifts, "the sheet «Sheet1» is hidden"},
+		"cover with a period":      {firstHidden(list, "Rota,2027-02-01,2027-02-07\nAsk before swapping"), shifts, "the sheet «Sheet1» is hidden"},
 
 		"hidden row":       {book(week, hideRow(3)), shifts, ": line 3 («10-11») is hidden;"},
 		"hidden column":    {book(week, hideColumns("C:F")), shifts, ": column C («Tue») is hidden;"},

@@ -82,21 +82,18 @@ func (imp *importer) importTable(data []byte) error {
 			"Sheets with dates can also be imported one by one, the earliest first",
 		FillMerged: true,
 		NamesStaff: imp.staff.isNamedBy,
+		HasColumns: imp.hasColumns,
 	})
 	if err != nil {
 		return err
 	}
 
-	if !t.Has("days") && !startsHaveDates(t) {
-		t.DetectByContent("date", rota.IsDate)
-	}
+	detectDate(t)
 	if err := imp.unpivot(t); err != nil {
 		imp.out.Report = t.Report()
 		return err
 	}
-	if !t.Has("who", "given name") {
-		t.DetectByContent("email", func(cell string) bool { return strings.Contains(cell, "@") })
-	}
+	detectEmail(t)
 
 	// Any other column may mark an absence, such as a pay code. In a grid, mapped or not, it is more
 	// likely to be another day.
@@ -184,6 +181,30 @@ func (imp *importer) importRows(t *sheet.Table, rows []sheet.Row) {
 
 	t.AskAboutHidden(&imp.out.Report, imported)
 	imp.checkWeekly(t, lines)
+}
+
+// hasColumns is the sheet.TableKind.HasColumns of a rota. A grid counts even before it is mapped, so that
+// the user gets its columns to map.
+func (imp *importer) hasColumns(t *sheet.Table) bool {
+	if t.Has(sheet.DayHeading, sheet.TimeHeading, sheet.PersonHeading) || imp.looksLikeGrid(t.FilledUnread()) {
+		return true
+	}
+
+	detectDate(t)
+	detectEmail(t)
+	return missingField(t, startsHaveDates(t)) == ""
+}
+
+func detectDate(t *sheet.Table) {
+	if !t.Has("days") && !startsHaveDates(t) {
+		t.DetectByContent("date", rota.IsDate)
+	}
+}
+
+func detectEmail(t *sheet.Table) {
+	if !t.Has("who", "given name") {
+		t.DetectByContent("email", func(cell string) bool { return strings.Contains(cell, "@") })
+	}
 }
 
 // missingField returns the first required field that has no column, or "". hasDates means that the

@@ -54,6 +54,8 @@ func Read(r io.Reader, overrides sheet.Overrides) (*Table, error) {
 		Overrides: overrides,
 		Names:     Headings(),
 		Prefixes:  strings.Fields("canned saved quick response reply message macro template snippet"),
+
+		HasColumns: func(t *sheet.Table) bool { return t.Has("name") && t.Has("text") },
 	})
 	if err != nil {
 		return &Table{}, err

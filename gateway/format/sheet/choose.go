@@ -18,6 +18,9 @@ type sheetChoice struct {
 	Alike []string `json:"Alike"` // unread sheets with equally many recognised headings
 	Other []string `json:"Other"` // further unread sheets with data
 
+	// Visible holds the visible sheets with data, but only if the sheet that was read is hidden.
+	Visible []sheetSample `json:"Visible,omitempty"`
+
 	Hidden  []string           `json:"Hidden,omitempty"` // the names of all hidden sheets
 	Serials map[cellID]float64 `json:"Serials"`          // read only for grids
 	layout
@@ -50,12 +53,15 @@ func (c sheetChoice) note(r *Report, k TableKind) {
 	}
 }
 
-// listUnread sets Hidden, Alike and Other. A cover sheet is left out, unless the user has mapped columns: the
+// listUnread sets Hidden, Visible, Alike and Other. A cover sheet is left out, unless the user has mapped columns: the
 // mapping says nothing about other sheets, whose headings may be other dates.
 func (c *sheetChoice) listUnread(sheets []sheetScore, known int, k TableKind) {
+	readsHidden := slices.ContainsFunc(sheets, func(h sheetScore) bool { return h.name == c.Sheet && h.hidden })
 	for _, h := range sheets {
 		if h.hidden {
 			c.Hidden = append(c.Hidden, h.name)
+		} else if readsHidden && h.hasData && h.sample != nil {
+			c.Visible = append(c.Visible, sheetSample{h.name, h.sample})
 		}
 
 		switch {
@@ -84,6 +90,7 @@ type sheetScore struct {
 	known   int  // number of recognised fields
 	hasData bool // there are rows below the headings
 	hidden  bool
+	sample  [][]string // see appendSample
 }
 
 func (h sheetScore) less(other sheetScore) bool {
@@ -97,7 +104,7 @@ func (h sheetScore) less(other sheetScore) bool {
 }
 
 // chooseSheet picks the non-empty sheet with the most recognised headings. A tie goes to a visible
-// sheet, and then to the earliest.
+// sheet, and then to the earliest. If k names a sheet, it picks that one.
 func chooseSheet(book *excelize.File, k TableKind) (c sheetChoice, err error) {
 	var best sheetScore
 	var all []sheetScore
@@ -106,11 +113,15 @@ func chooseSheet(book *excelize.File, k TableKind) (c sheetChoice, err error) {
 		h, found, err := scoreSheet(book, name, k)
 		h.name = name
 		h.hidden = isHiddenSheet(book, name)
+		if i >= maxSampledSheets {
+			h.sample = nil
+		}
+
 		switch {
 		case err != nil:
 			firstErr = cmp.Or(firstErr, sheetError(name, err))
 			h.hasData = true
-		case !found:
+		case !found, k.skipsSheet(name):
 		case c.Sheet == "" || best.less(h):
 			c = sheetChoice{Sheet: name, First: i == 0}
 			best = h
@@ -124,6 +135,8 @@ func chooseSheet(book *excelize.File, k TableKind) (c sheetChoice, err error) {
 	}
 	return c, nil
 }
+
+func (k TableKind) skipsSheet(name string) bool { return k.Sheet != "" && k.Sheet != name }
 
 func isHiddenSheet(book *excelize.File, name string) bool {
 	visible, err := book.GetSheetVisible(name)
@@ -152,10 +165,12 @@ func scoreSheet(book *excelize.File, name string, k TableKind) (h sheetScore, fo
 		n++
 		found = true
 		if known := len(k.mapColumns(cells)); known > h.known && n <= maxHeaderRow {
-			h = sheetScore{known: known}
+			h.known = known
+			h.hasData = false
 		} else {
 			h.hasData = true
 		}
+		h.sample = appendSample(h.sample, cells)
 	}
 
 	return h, found, rows.Error()

@@ -39,6 +39,13 @@ type TableKind struct {
 	Sheets     string // advice on importing several sheets, if separate files won't do
 	FillMerged bool   // in a grid, a merged cell stands for each cell that it covers
 
+	// HasColumns, if set, reports whether a table has the columns that the import needs. It gets the first
+	// rows of a visible sheet, and may remap them. Such a sheet is read in place of any hidden one.
+	HasColumns func(*Table) bool `json:"-"`
+
+	// Sheet is the sheet to read, or "" to choose one. Only Read sets it.
+	Sheet string
+
 	// NamesStaff, if set, keeps a row with such a cell from being skipped as a total.
 	NamesStaff func(cell string) bool `json:"-"`
 }
@@ -74,6 +81,19 @@ func Read(r io.Reader, k TableKind) (*Table, error) {
 		return nil, err
 	}
 
+	t, err := k.parse(data)
+	if err != nil {
+		return nil, err
+	}
+
+	if k.Sheet = t.choice.usableVisibleSheet(k); k.Sheet != "" {
+		return k.parse(data)
+	}
+	return t, nil
+}
+
+// parse decodes a file or a workbook's sheet, and locates its header.
+func (k TableKind) parse(data []byte) (*Table, error) {
 	separators := []byte{',', ';', '\t', '|'}
 	encoding := Decoding{Name: "Excel"}
 	text, choice, err := fromWorkbook(data, k)

@@ -39,6 +39,7 @@ type xmlBook struct {
 	out       limitedBuilder
 	rows      *csv.Writer
 	cells     []string
+	sample    [][]string
 	data      strings.Builder // content of the current cell
 	merged    int             // further columns that the cell covers
 	inData    bool
@@ -112,6 +113,7 @@ func (b *xmlBook) start(e xml.StartElement) {
 		b.lines = 0
 		b.columns = 0
 		b.hidden = false
+		b.sample = nil
 		b.layout = newLayout()
 	case "Visible":
 		b.inVisible = true
@@ -189,6 +191,9 @@ func (b *xmlBook) end(element string) (err error) {
 		b.pad(len(b.cells) + b.merged)
 	case "Row":
 		err = b.rows.Write(b.cells)
+		if b.sheets < maxSampledSheets {
+			b.sample = appendSample(b.sample, b.cells)
+		}
 		b.cells = nil
 		b.lines++
 	case "Worksheet":
@@ -209,8 +214,11 @@ func (b *xmlBook) end(element string) (err error) {
 // hidden one.
 func (b *xmlBook) consider(t *Table) {
 	_, hasData := t.Next()
-	score := sheetScore{name: b.sheet, known: len(t.columns), hasData: hasData || len(t.columns) == 0, hidden: b.hidden}
+	score := sheetScore{name: b.sheet, known: len(t.columns), hasData: hasData || len(t.columns) == 0, hidden: b.hidden, sample: b.sample}
 	b.scores = append(b.scores, score)
+	if b.kind.skipsSheet(b.sheet) {
+		return
+	}
 
 	if score.known > b.best.known || (b.best.hidden && b.best.less(score)) {
 		b.text = b.out.String()

@@ -98,6 +98,7 @@ func Read(r io.Reader, o Options) (*Table, error) {
 
 		Prefixes:   strings.Fields("user profile agent staff employee"),
 		Unprefixed: []string{"role", "departments"}, // "Employee type" is not a role
+		HasColumns: namesPeople,
 	})
 	if err != nil {
 		return &Table{}, err
@@ -133,14 +134,14 @@ func Read(r io.Reader, o Options) (*Table, error) {
 
 	rows.Detect(detectAccessColumn)
 	m := mapper{departments: o.Departments}
-	if rows.Has("name", "last", "account", "email") {
+	if namesPeople(rows) {
 		detectGroups(rows, o)
 	}
 
 	warnedOfDefault := false
 	t := &Table{Report: rows.Report()}
 	rows.WarnOfDiscarded(&t.Report, "role", "blocked", "active", "status", "expires", "label", "unit", sheet.GroupField)
-	if !rows.Has("name", "last", "email", "account") {
+	if !namesPeople(rows) {
 		t.MissingField = "name"
 		return t, rows.Missing("email", "no name or email column was found")
 	}
@@ -207,6 +208,8 @@ func Read(r io.Reader, o Options) (*Table, error) {
 	}
 	return t, nil
 }
+
+func namesPeople(t *sheet.Table) bool { return t.Has("name", "last", "account", "email") }
 
 // noteRemainingAccess warns if a row denies access to a person whose account is enabled. stored is nil
 // if the person has no account.

@@ -90,6 +90,12 @@ type Table struct {
 	seed  maphash.Seed
 }
 
+func hasName(t *sheet.Table) bool { return t.Has(lastColumn, nameColumn) }
+
+func hasContact(t *sheet.Table) bool {
+	return t.Has(emailColumn, phoneColumn, cardColumn, idColumn, loginColumn, identifierColumn)
+}
+
 // Read parses a patron file with package sheet. It needs a name or last name column, and at least
 // one of email, phone, library card and ID. Invalid rows are skipped and reported. On error, the
 // Table still describes any columns that were detected.
@@ -100,6 +106,11 @@ func Read(r io.Reader, overrides sheet.Overrides) (*Table, error) {
 		Overrides: overrides,
 		Names:     Headings(),
 		Prefixes:  strings.Fields("patron borrower reader member student user primary"),
+
+		HasColumns: func(t *sheet.Table) bool {
+			t.DetectEmail()
+			return hasName(t) && hasContact(t)
+		},
 	})
 	if err != nil {
 		return &Table{}, err
@@ -109,11 +120,11 @@ func Read(r io.Reader, overrides sheet.Overrides) (*Table, error) {
 	out := &Table{Report: t.Report(), known: map[uint64]uint32{}, seed: maphash.MakeSeed()}
 	defer func() { out.known = nil }()
 
-	if !t.Has(lastColumn, nameColumn) {
+	if !hasName(t) {
 		out.MissingField = nameColumn
 		return out, fmt.Errorf("no name or last name column was found; the headings are %.300q", t.Heads)
 	}
-	if !t.Has(emailColumn, phoneColumn, cardColumn, idColumn, loginColumn, identifierColumn) {
+	if !hasContact(t) {
 		out.MissingField = emailColumn
 		return out, t.Missing(emailColumn, "no email, phone or library card column was found")
 	}

@@ -125,6 +125,7 @@ func (f *questionFile) open(body io.Reader, overrides sheet.Overrides) (*sheet.T
 
 		Prefixes:   []string{"question", "enquiry", "inquiry"},
 		Unprefixed: []string{"id", "linked"},
+		HasColumns: hasQuestionDates,
 	})
 	if err != nil {
 		return nil, err
@@ -168,6 +169,24 @@ func (f *questionFile) open(body io.Reader, overrides sheet.Overrides) (*sheet.T
 		f.Warn(0, "READ scores are not imported; to keep them, first add the READ scale to %s", f.department.Name)
 	}
 	return t, f.checkLayout(t, overrides)
+}
+
+// hasQuestionDates is the sheet.TableKind.HasColumns of recorded questions. It goes by the cells, because a
+// cover sheet often has the word "Date", or a date.
+func hasQuestionDates(t *sheet.Table) bool {
+	days := slices.DeleteFunc(t.FilledUnread(), func(heading string) bool { return !rota.IsDate(heading) })
+	if t.Has(sheet.DayHeading) || len(days) > 1 { // a grid, even if it is not mapped yet
+		return true
+	}
+
+	isRecognised := slices.ContainsFunc(t.Report().Columns, func(c sheet.Column) bool { return c.Holds != "" })
+	detectQuestionColumns(t, false)
+	for row := range t.Peek() {
+		if rota.IsDate(cmp.Or(row.Cell("date"), row.Cell("time"))) {
+			return isRecognised
+		}
+	}
+	return false
 }
 
 // checkDateColumn returns an error unless a column or a grid's headings can supply the dates.
