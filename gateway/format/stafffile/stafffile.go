@@ -16,7 +16,6 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lib/textutil"
 	"refdesk/gateway/format/sheet"
-	"refdesk/gateway/format/slugify"
 )
 
 // Per-file limits.
@@ -120,6 +119,7 @@ func Read(r io.Reader, o Options) (*Table, error) {
 
 	delete(taken, "")
 	delete(existing, "")
+	holders := maps.Clone(existing) // also has the new accounts
 
 	// An earlier import may have ignored a column that is now recognised by its content, or mapped.
 	if !rows.DetectEmail() && !slices.Contains(slices.Collect(maps.Values(o.Overrides)), "email") {
@@ -156,7 +156,10 @@ func Read(r io.Reader, o Options) (*Table, error) {
 			return t, err
 		}
 
-		p, err := parseStaff(row)
+		p, source, err := parseStaff(row)
+		if err == nil && p.Email == "" {
+			p.Account = accountOf(p, source, holders)
+		}
 		if err == nil {
 			p.Role, err = m.access(row, p.Name)
 			p.Departments = m.memberships(row)
@@ -186,6 +189,7 @@ func Read(r io.Reader, o Options) (*Table, error) {
 			}
 
 			taken[p.Account] = true
+			holders[p.Account] = &p
 			if p.Email != "" {
 				taken[p.Email] = true
 			}
@@ -221,16 +225,13 @@ func (t *Table) noteRemainingAccess(row sheet.Row, stored *desk.Staff, denied er
 	}
 }
 
-// validAccount matches a username that needs no conversion.
-var validAccount = regexp.MustCompile(`^[a-z0-9]+([._-][a-z0-9]+)*$`)
-
 var emailPattern = regexp.MustCompile(`^[^\s@<>,;:"()]+@[^\s@<>,;:"()]+$`)
 
-// parseStaff reads the names and email address in a row.
-func parseStaff(row sheet.Row) (p desk.Staff, err error) {
+// parseStaff reads the names and email address in a row. source is the text that gave the username.
+func parseStaff(row sheet.Row) (p desk.Staff, source string, err error) {
 	p.Email = strings.ToLower(bestEmail(row))
 	if p.Email != "" && !emailPattern.MatchString(p.Email) {
-		return p, fmt.Errorf("«%.60s» is not a valid email address", p.Email)
+		return p, source, fmt.Errorf("«%.60s» is not a valid email address", p.Email)
 	}
 
 	local, _, _ := strings.Cut(p.Email, "@")
@@ -246,13 +247,8 @@ func parseStaff(row sheet.Row) (p desk.Staff, err error) {
 
 	p.Name = cmp.Or(p.Name, local, login)
 	for _, from := range []string{login, local, p.Name} {
-		from, _, _ = strings.Cut(from, "@")
-		p.Account = strings.ToLower(from)
-		if validAccount.MatchString(p.Account) {
-			break
-		}
-
-		p.Account = strings.Trim(strings.ReplaceAll(slugify.Slug(strings.ReplaceAll(from, ".", " ")), "-", "."), ".")
+		source, _, _ = strings.Cut(from, "@")
+		p.Account = username(source)
 		if p.Account != "" {
 			break
 		}
@@ -260,9 +256,9 @@ func parseStaff(row sheet.Row) (p desk.Staff, err error) {
 
 	switch {
 	case p.Account == "" || len(p.Account) > 64:
-		return p, errors.New("a username cannot be derived; add a username or an email address")
+		return p, source, errors.New("a username cannot be derived; add a username or an email address")
 	case len(p.Name) > maxNameLength || len(p.Email) > maxEmailLength:
-		return p, fmt.Errorf("«%.60s…» is too long", cmp.Or(p.Name, p.Email))
+		return p, source, fmt.Errorf("«%.60s…» is too long", cmp.Or(p.Name, p.Email))
 	}
 
 	p.PublicName, _, _ = strings.Cut(p.Name, " ")
@@ -270,7 +266,7 @@ func parseStaff(row sheet.Row) (p desk.Staff, err error) {
 		p.PublicName = nick
 	}
 
-	return p, nil
+	return p, source, nil
 }
 
 // primaryProxyAddress matches the primary address in Exchange's proxyAddresses. Aliases have a

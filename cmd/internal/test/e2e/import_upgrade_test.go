@@ -16,6 +16,7 @@ func TestFilesImportedByLastReleaseAddNothingAfterUpgrade(t *testing.T) {
 	t.Parallel()
 	imports := []struct{ command, file string }{
 		{"staff import", "Name,Email\nNoa Berg,noa@library.test\nUma Roy,uma@library.test\n"},
+		{"staff import", "Name\nJørgen Weiß\n"},
 		{"faq import", "Question,Answer\nKites?,Try wom*n.\nDrums?,<p>On <b>loan</b>.</p>\n"},
 		{"replies import", "Name,Text\nkites,We lend kites.\n"},
 		{"patrons import", "Name,Email\nIda Fenn,ida@patron.test\n"},
