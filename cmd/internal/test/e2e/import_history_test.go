@@ -24,6 +24,7 @@ func TestDoubtfulHistoryNeedsAnAnswer(t *testing.T) {
 	for _, step := range []struct{ command, file, answer, want string }{
 		{"chats", ticket, "unanswered=open", "waiting for staff after the import: 1. 1 imported."},
 		{"chats", ticket + "Yes", "changed=skip", " 0 imported."},
+		{"chats", strings.Replace(ticket, "\n7,", "\n,", 1) + "Yes", "changed=skip", " 0 imported."},
 		{"questions", "Date,Topic,Count\n" + day + ",Maps,2\n" + day + ",Fees,1\n" + day + ",All,3\n", "sum-rows=skip", ": 3 new"},
 		{"questions", "Date,Topic,Count\n" + day + ",Maps,4\n" + day + ",Fees,1\n", "counted-days=newer", ": 2 new"},
 	} {

@@ -20,6 +20,7 @@ func TestImportLayouts(t *testing.T) {
 	t.Parallel()
 
 	const subjects = "Date,Subject,Status,Resolution\n2020-03-16,Atlas,Closed,Sent them to the map room.\n"
+	const tally = "Date,Maps,Fees,Total\n2020-04-06,12,9,21\n2020-04-07,4,6,10\n"
 	r := start(t, 1)
 	for _, tc := range []struct {
 		kind, text, flag string
@@ -28,6 +29,9 @@ func TestImportLayouts(t *testing.T) {
 	}{
 		{"rota", "Time,Mon\n9-1,Ana\n1-5,Ben\n", "--map=Mon=day heading", 0, "2 new"},
 		{"questions", "Date,Maps\n2020-03-16,7\nTotal,7\n", "--map=Maps=topic heading", 0, "7 new"},
+		{"questions", tally, "--no-input", 1, `add --map "Maps=topic heading" --map "Fees=topic heading"`},
+		{"questions", tally, "--dry-run", 1, `add --map "Maps=" --map "Fees="`},
+		{"questions", tally, "--map=Maps=", 1, `add --map "Fees=count" or --map "Fees="`},
 		{"questions", "Topic,2020-03-09\nMaps,1\nTopic,2020-03-16\nMaps,2\n", "--map=2020-03-09=day heading", 1, "side by side"},
 		{"questions", tallyWorkbook(t), "--map=2-Mar=day heading", 0, "also data in «Next»"},
 		{"chats", subjects, "--strict", 1, "Resolution="},
