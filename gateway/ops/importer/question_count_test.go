@@ -62,6 +62,7 @@ func TestNumbersThatNeedNoChoice(t *testing.T) {
 		"recognised numbers":  {"ID,Date,Minutes,READ\n7,2026-06-01 10:00,15,3", "", 1},
 		"long numbers":        {"Date,Extension\n2026-06-01 10:00,4711", "", 1},
 		"numbers among words": {"Date,Room\n2026-06-01 10:00,12\n2026-06-01 11:00,B2", "", 2},
+		"Libstats":            {"question_id,question_type,asked_at\n71,Reference,2026-06-01 10:00", "", 1},
 		"row numbers":         {"#,Date,Topic\n1,2026-06-01 10:00,Maps\n2,2026-06-01 11:00,Fees", "", 2},
 	} {
 		for _, file := range untidyCopies(tc.file) {

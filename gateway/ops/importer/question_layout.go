@@ -70,6 +70,7 @@ func (f *questionFile) checkLayout(t *sheet.Table, overrides sheet.Overrides) er
 		case f.namesFields(c, times):
 			return fmt.Errorf("the file has one row for each field of a question, with the field's name under «%.60s»; "+
 				"export or pivot it to one row for each question, with a column for each field", c.heading)
+		case sheet.Key(c.heading) == "questionid": // Libstats numbers its rows under this heading
 		case c.looksLikeCount():
 			counts = append(counts, c.heading)
 			exceedsOne = exceedsOne || slices.ContainsFunc(c.sample, func(cell string) bool { return len(cell) > 1 || cell > "1" })

@@ -128,3 +128,16 @@ func TestTallyNeedsAChoiceForEachColumnOfCounts(t *testing.T) {
 	lena.PostAndFollow(at, choose("try", "", "")...).AssertContains(t, http.StatusOK, "Import 2 questions")
 	lena.Post(at, choose("import", "topic heading", "topic heading")...).AssertContains(t, http.StatusOK, "31 new")
 }
+
+func TestBrowserTallyMapping(t *testing.T) {
+	v := stafftest.NewLive(t)
+	at := v.As("lena").Upload("/import/questions", "", "t.csv", "Date,Maps,Fees,Total\n2020-03-16,12,9,21\n2020-03-17,4,6,10\n").Location()
+
+	s := stafftest.NewScreen(t, v)
+	s.SignIn("lena")
+	s.Open(at)
+	s.CheckLayout("import-tally")
+	s.Run(`$("#holds-1").value = $("#holds-2").value = "topic heading"`)
+	s.Run(`$("#holds-2").dispatchEvent(new Event("change", { bubbles: true }))`)
+	s.WaitFor(`$("[value=import]")?.textContent === "Import 31 questions"`)
+}
