@@ -186,8 +186,8 @@ func (x repeats) askAboutChanged(report *sheet.Report, overrides sheet.Overrides
 	}
 
 	if erased, row := x.countErasedStarts(); erased > 0 {
-		doubt.Cause += fmt.Sprintf("; staff have erased or redacted %d of those, and adding the rows would bring that text back, "+
-			"as from line %d", erased, f.RowLines(row)[0])
+		doubt.Cause += fmt.Sprintf("; staff have erased or redacted %d of those (see line %d), and adding the rows would bring that text back",
+			erased, f.RowLines(row)[0])
 	}
 
 	if count[repeatChanged]+count[repeatSameStart] == 0 { // there is nothing to add
