@@ -249,7 +249,7 @@ func TestReadTable(t *testing.T) {
 		},
 		{
 			"When2Work", "Employee Name,Position,Category,Date,Day,Start Time,End Time,Paid Hours,Description\nAna Lima,Chat,Desk,1/11/2027,Monday,9:00am,1:00pm,4,\n",
-			"ana: mon 2027-01-11 9:00-13:00 (Chat)\nline 2: 1/11/2027 was read as 11 January 2027, as in US exports; if the day comes first, set the date order (--dates day)\n",
+			"ana: mon 2027-01-11 9:00-13:00 (Chat)\nline 2: 1/11/2027 was read as 11 January 2027, as in US exports; if the day comes first, set the date order\n",
 		},
 		{
 			"a calendar's own", "Subject,Start Date,Start Time,End Date,End Time,All Day Event,Description,Location\nAna Lima,01/11/2027,9:00 AM,01/11/2027,1:00 PM,False,,Main desk\nBen Okoro,01/12/2027,,01/13/2027,,True,,\n",

@@ -151,7 +151,8 @@ func (imp *importer) importTable(data []byte) error {
 		imp.order, err = dates.Order()
 		if ambiguous, ok := errors.AsType[*rota.AmbiguousDates](err); ok && isUSFormat(t, rows) {
 			imp.order = rota.MonthFirst
-			imp.out.Warn(ambiguous.Line, "%s was read as %s, as in US exports; if the day comes first, set the date order (--dates day)",
+			imp.out.WarnAbout(sheet.AssumedDateOrder, "", ambiguous.Line,
+				"%s was read as %s, as in US exports; if the day comes first, set the date order",
 				ambiguous.Text, rota.FormatLongDate(ambiguous.Month))
 		} else if err != nil {
 			return err
