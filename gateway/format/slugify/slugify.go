@@ -22,8 +22,26 @@ func SlugFor(library, slug string) string {
 }
 
 // Slug derives a URL slug from a question. It strips accents, transliterates mostly non-Latin text,
-// and joins the words with hyphens.
+// and joins the words with hyphens. It leaves out the words that exceed 60 bytes.
 func Slug(question string) string {
+	out := ""
+	for i, w := range words(question) {
+		if i == 0 {
+			w = w[:min(len(w), 60)]
+		}
+		if len(out)+len(w) > 60 {
+			break
+		}
+		out += "-" + w
+	}
+
+	return strings.TrimPrefix(out, "-")
+}
+
+// Uncut is like Slug, but keeps all words. The result is only for comparisons.
+func Uncut(question string) string { return strings.Join(words(question), "-") }
+
+func words(question string) []string {
 	stripAccents := transform.Chain(norm.NFD, runes.Remove(runes.In(unicode.Mn)), norm.NFC)
 	plain, _, err := transform.String(stripAccents, strings.ToLower(question))
 	if err != nil {
@@ -45,17 +63,5 @@ func Slug(question string) string {
 	}
 
 	plain = strings.NewReplacer("'", "", "’", "").Replace(plain)
-	words := strings.FieldsFunc(plain, func(r rune) bool { return (r < 'a' || r > 'z') && (r < '0' || r > '9') })
-	out := ""
-	for i, w := range words {
-		if i == 0 {
-			w = w[:min(len(w), 60)]
-		}
-		if len(out)+len(w) > 60 {
-			break
-		}
-		out += "-" + w
-	}
-
-	return strings.TrimPrefix(out, "-")
+	return strings.FieldsFunc(plain, func(r rune) bool { return (r < 'a' || r > 'z') && (r < '0' || r > '9') })
 }

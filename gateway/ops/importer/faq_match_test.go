@@ -4,10 +4,12 @@ package importer
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/format/slugify"
 )
 
 func TestFAQMatching(t *testing.T) {
@@ -37,6 +39,86 @@ func TestFAQMatching(t *testing.T) {
 		}
 		if got := strings.Join(faqs, " "); got != tc.want || !strings.Contains(fmt.Sprint(p.Remarks), tc.warning) {
 			t.Errorf("%s: got %s, %v; want %s, %q", name, got, p.Remarks, tc.want, tc.warning)
+		}
+	}
+}
+
+// These questions have the same slug, because it is cut after "am-a".
+const (
+	longStart         = "How many books can I borrow from the main library if I am a"
+	studentQuestion   = longStart + " student?"
+	professorQuestion = longStart + " professor?"
+)
+
+// faqStates lists the answers and states of all FAQs, sorted.
+func (d *reimportDesk) faqStates() string {
+	var faqs []string
+	for _, q := range d.contents().FAQs {
+		faqs = append(faqs, q.Answer+":"+string(q.State))
+	}
+	slices.Sort(faqs)
+	return strings.Join(faqs, " ")
+}
+
+func TestCutShortNameIsNoMatch(t *testing.T) {
+	const (
+		student   = studentQuestion + ",a,,\n"
+		professor = professorQuestion + ",b,,\n"
+	)
+
+	for name, tc := range map[string]struct{ first, second, want, warning string }{
+		"other ending":     {student, professor, "a b", "is a new FAQ; to update"},
+		"only the start":   {student, longStart + "?,b,,", "a b", "is a new FAQ"},
+		"longer question":  {longStart + "?,a,,", professor, "a b", "is a new FAQ"},
+		"both in the file": {student, professor + student, "a b", ""},
+		"other ID":         {studentQuestion + ",a,1,", professorQuestion + ",b,2,", "a b", ""},
+		"same question":    {student, studentQuestion + ",c,,", "c", ""},
+		"punctuation":      {student, longStart + " Student!,c,,", "c", ""},
+		"numbered":         {student + professor, longStart + " Professor!,c,,", "a c", ""},
+		"same ID":          {studentQuestion + ",a,1,", professorQuestion + ",b,1,", "b", ""},
+		"given short name": {student, professorQuestion + ",b,," + slugify.Slug(studentQuestion), "b", ""},
+		"short question":   {"Hours today?,a,,", `"Hours, today?",b,,`, "b", ""},
+	} {
+		d := newReimportDesk(t, desk.Level)
+		d.importFile(desk.ImportedFAQs, "Question,Answer,ID,Slug\n"+tc.first)
+		p := d.importFile(desk.ImportedFAQs, "Question,Answer,ID,Slug\n"+tc.second)
+
+		got := strings.ReplaceAll(d.faqStates(), ":published", "")
+		if got != tc.want || !strings.Contains(fmt.Sprint(p.Remarks), tc.warning) || (tc.warning == "" && len(p.Remarks) > 0) {
+			t.Errorf("%s: got %s, %v; want %s, %q", name, got, p.Remarks, tc.want, tc.warning)
+		}
+		if again := d.importFile(desk.ImportedFAQs, "Question,Answer,ID,Slug\n"+tc.second); again.New+again.Changed > 0 {
+			t.Errorf("%s, imported again: got %s, want no change", name, again.Summary())
+		}
+	}
+}
+
+func TestReimportDoesNotPublishWithdrawnFAQ(t *testing.T) {
+	for name, tc := range map[string]struct {
+		imported, edited string
+		state            desk.FAQState
+		want             string
+	}{
+		"long":               {studentQuestion, studentQuestion, desk.FAQDraft, "a:draft"},
+		"short and reworded": {"Kites?", "Do you lend kites?", desk.FAQDraft, "a:draft"},
+		"other ending":       {studentQuestion, longStart + " pupil?", desk.FAQDraft, "a:draft a:draft"},
+		"long and reworded":  {studentQuestion, "Loan limits?", desk.FAQDraft, "a:draft a:draft"},
+		"staff only":         {studentQuestion, "Loan limits?", desk.FAQStaffOnly, "a:draft a:staff-only"},
+	} {
+		d := newReimportDesk(t, desk.Level)
+		file := "Question,Answer,Library,Status\n" + tc.imported + ",a,north,published"
+		d.importFile(desk.ImportedFAQs, file)
+
+		q := d.contents().FAQs[0]
+		q.Question = tc.edited
+		q.State = tc.state
+		d.doAsLead(&desk.SetFAQ{FAQ: *q})
+
+		for i := range 2 {
+			p := d.importFile(desk.ImportedFAQs, file)
+			if got := d.faqStates(); got != tc.want || !strings.Contains(fmt.Sprint(p.Remarks), "to publish it") {
+				t.Errorf("%s, import %d: got %s, %v; want %s and a warning", name, i+2, got, p.Remarks, tc.want)
+			}
 		}
 	}
 }
