@@ -60,6 +60,7 @@ func newMapper(rows *sheet.Table, o Options, report *sheet.Report) *mapper {
 	check := sheet.GroupCheck{
 		Review:    o.Review,
 		HasStatus: rows.Has("state", "public", "draft"),
+		Uniform:   func(heading, value string) bool { return !isOrdinaryPostType(heading, value) },
 		Allows:    publicStates.Has,
 		Restricts: isInternalSite,
 		Grants: func(row sheet.Row) bool {

@@ -4,6 +4,7 @@ package faqfile
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -84,7 +85,12 @@ func TestUnknownColumns(t *testing.T) {
 		{"Status,Clearance", "Public,Front", "Public,Back", "unmapped", nil},
 		{"Clearance", "Front", "Back", "import", sheet.Overrides{"clearance": ""}},
 		{"Status,Stale", "Public,yes", "Public,no", "warn", nil},
-		{"Tier", "Front", "front", "import", nil},
+		{"Tier", "Back office", "back office", "warn", nil},
+		{"Tier", "Back office", "Back office", "import", sheet.Overrides{"tier": ""}},
+		{"Clearance", "Back", "Back", "unmapped", nil},
+		{"Tier", "", "", "import", nil},
+		{"Post Type", "post", "post", "import", nil},
+		{"Post Type", "handbook", "handbook", "warn", nil},
 		{"Legacy ID,Ref,Checked", "1,K-101,2026-01-05", "2,K-102,2026-02-05", "import", nil},
 		{"lastEditor,Pinned,Up votes", "Ida,yes,1", "Tom,no,0", "import", nil},
 		{"Background", "", "This comes up at the start of term", "import", nil},
@@ -92,9 +98,10 @@ func TestUnknownColumns(t *testing.T) {
 		file := fmt.Sprintf("title,body,%s\nA?,a,%s\nB?,b,%s\n", tc.headings, tc.first, tc.second)
 		table, err := Read(strings.NewReader(file), Options{Overrides: tc.given, Table: true})
 
+		values := len(slices.Compact([]string{tc.first, tc.second}))
 		got := formatResult(table, err)
 		switch {
-		case table.Unmapped() == 2 && !strings.Contains(got, "published "):
+		case table.Unmapped() == values && !strings.Contains(got, "published "):
 			got = "unmapped"
 		case strings.Count(got, "published ") != 2:
 		case len(table.Remarks) > 0:

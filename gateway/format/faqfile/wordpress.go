@@ -18,6 +18,12 @@ func isWordPressExport(heads []string) bool {
 	return slices.ContainsFunc(heads, func(h string) bool { return slices.Contains(typical, sheet.Key(h)) })
 }
 
+// isOrdinaryPostType reports whether a cell is the type that WordPress exports with every row. A site's
+// own types may be internal.
+func isOrdinaryPostType(heading, cell string) bool {
+	return sheet.Key(heading) == "posttype" && slices.Contains([]string{"post", "page", "faq", "faqs"}, sheet.Key(cell))
+}
+
 // shortcode matches a WordPress shortcode such as [accordion title="More"] or [/accordion]. The
 // last group captures a following "(", which indicates a Markdown link instead.
 var shortcode = regexp.MustCompile(`\[(/?)([a-zA-Z][a-zA-Z0-9_-]*)((?:\s+[a-zA-Z0-9_-]+\s*=\s*(?:"[^"\]]*"|'[^'\]]*'|[^\s"'\]]+))*)\s*/?\](\(?)`)

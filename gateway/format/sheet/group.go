@@ -19,6 +19,10 @@ type GroupCheck struct {
 
 	// Restricts reports whether a whole value holds back its own row under any heading. It may be nil.
 	Restricts func(cell string) bool
+
+	// Uniform reports whether a column with the same value in all rows may restrict them all. If it is
+	// nil, such columns are ignored.
+	Uniform func(heading, value string) bool
 }
 
 // DetectGroups examines the unrecognised columns for restrictions.
@@ -32,7 +36,8 @@ func (t *Table) DetectGroups(check GroupCheck) {
 	for i, values := range t.unknownCategories(check.Grants) {
 		heading := t.Heads[i]
 		unknown := slices.DeleteFunc(slices.Clone(values), func(v string) bool { return v == "" || check.Allows(v) })
-		if len(values) < 2 || len(unknown) == 0 || !t.isOpen(i) {
+		uniform := len(values) == 1 && values[0] != otherValue && check.Uniform != nil && check.Uniform(heading, values[0])
+		if (len(values) < 2 && !uniform) || len(unknown) == 0 || !t.isOpen(i) {
 			continue
 		}
 

@@ -22,6 +22,7 @@ func TestScriptedImportsInDoubt(t *testing.T) {
 
 	const (
 		sites  = "Question,Answer,Site\nKites?,Yes.,Main\nSafe?,1234,Back office\n"
+		office = "Question,Answer,Site\nTill?,5678,Back office\nKeys?,Drawer,Back office\n"
 		groups = "Question,Answer,Status,Group\nMaps?,Yes.,Public,Ask us\nAlarm?,4321,Public,Desk manual\n"
 		staff  = "Name,Email,Cohort\nMia Quill,mia@library.test,Blue\nTom Reed,tom@library.test,Green\n"
 	)
@@ -45,6 +46,9 @@ func TestScriptedImportsInDoubt(t *testing.T) {
 		{"faq", sites, "--quiet", 1, `--value "Site=Back office=staff-only"`},
 		{"faq", sites, "--dry-run", 0, "needs an answer, because access is in doubt"},
 		{"faq", sites, "--map=Site=group;--value=Site=Main=published;--value=Site=Back office=staff-only", 0, "1 public FAQ, 1 staff-only"},
+		{"faq", office, "", 1, `--value "Site=Back office=staff-only"`},
+		{"faq", office, "--map=Site=group;--value=Site=Back office=staff-only", 0, "0 public FAQs, 2 staff-only"},
+		{"faq", office, "--map=Site=", 0, "2 unchanged"},
 		{"faq", groups, "--value=Group=Desk manual=staff-only;--save-mapping=" + mapping, 1, `--value "Group=Ask us=published"`},
 		{"faq", groups, "--value=Group=Ask us=published;--mapping=" + mapping, 0, "2 new"},
 		{"faq", "Question,Answer,Last updated,Status\nPens?,Yes.,2020-01-01,\nInk?,No.,2020-01-02,Odd\n", "", 0, "2 new"},
@@ -52,6 +56,7 @@ func TestScriptedImportsInDoubt(t *testing.T) {
 		{"staff", staff, "", 1, `--value "Cohort=Green=no account"`},
 		{"staff", staff, "--map=Cohort=", 0, "2 people new"},
 		{"staff", "Name,Office\nIda Fenn,East\nJo Park,West\n", "", 0, "2 people new"},
+		{"staff", "Name,Email,Cohort\nEve Lund,eve@library.test,Blue\nAl Roy,al@library.test,Blue\n", "", 0, "2 people new"},
 		{"replies", "Name,Text,Site\nkites,Yes.,Main\nsafe,No.,Back office\n", "", 0, "2 new"},
 
 		{"replies", hidden, "", 1, "--answer hidden=skip"},

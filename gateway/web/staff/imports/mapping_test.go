@@ -96,7 +96,7 @@ func TestPreviewAsksAboutColumnsAndShowsOverwrites(t *testing.T) {
 	lena := stafftest.NewLibrary(t).As("lena")
 	lena.Upload("/import/faqs", "", "f.csv", "Question,Answer\nKites?,No.\n", "do", "import")
 
-	at := lena.Upload("/import/faqs", "", "f.csv", "Question,Answer,Shelf\nKites?,Yes.,East\n").Location()
+	at := lena.Upload("/import/faqs", "", "f.csv", "Question,Answer,Shelf\nKites?,Yes.,By the door on the east side\n").Location()
 	lena.Get(at).AssertContains(t, http.StatusOK, "this unrecognised column?", "Overwrites the answer «No.»", "stays published")
 }
 

@@ -198,3 +198,12 @@ func TestUnknownColumnNeedsConfirmation(t *testing.T) {
 	lena.Post(p.Action(t, ""), "do", "import", "heading", "Clearance", "holds", "", sheet.ValueKey(sheet.AllRows, ""), "published").
 		AssertContains(t, http.StatusOK, "2 new", "2 public FAQs")
 }
+
+func TestUniformUnknownColumnNeedsConfirmation(t *testing.T) {
+	lena := stafftest.NewLibrary(t).As("lena")
+	p := lena.PreviewImport("/import/faqs", "f.csv", "Question,Answer,Status,Site\nSafe?,1234,Public,Back office\nTill?,5678,Public,Back office\n")
+	p.AssertContains(t, http.StatusOK, "1 not mapped", "Import 2, publish 0")
+
+	lena.Post(p.Action(t, ""), "do", "import", sheet.ValueKey("Site", "Back office"), "staff-only").
+		AssertContains(t, http.StatusOK, "0 public FAQs, 2 staff-only FAQs")
+}
