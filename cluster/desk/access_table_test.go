@@ -359,7 +359,7 @@ var objectless = map[string][]string{
 	"it checks the rights that the list of commands names":    {"state.run"},
 	"anybody may refer a question to any department":          {"SaveNewTicketDraft.apply"},
 	"it asks for the role first, and then names the object": {
-		"state.authorizeFAQs", "MarkWrongPerson.apply", "ContactPatron.apply", "SetImport.apply", "BeginImport.apply", "UndoImport.apply",
+		"state.authorizeFAQs", "MarkWrongPerson.apply", "ContactPatron.apply", "BeginImport.apply", "UndoImport.apply",
 	},
 }
 

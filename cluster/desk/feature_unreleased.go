@@ -79,4 +79,7 @@ const (
 
 	// featureSecondAddressOmitsCc lets every email of an accepted new sender deselect a Cc, not just the first.
 	featureSecondAddressOmitsCc feature = level18
+
+	// featureStageAnyImport also stages the saved replies of staff who are not leads, and UndetectedConversations.
+	featureStageAnyImport feature = level18
 )

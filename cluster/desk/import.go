@@ -14,6 +14,8 @@ type ImportKind string
 const (
 	ImportedChats   ImportKind = "chats"
 	ImportedTickets ImportKind = "tickets"
+	// UndetectedConversations is a staged file of chats or tickets that could not be decoded yet.
+	UndetectedConversations ImportKind = ""
 	// The web front end imports the following kinds itself. Their Import only holds the file while
 	// the user maps its columns.
 	ImportedFAQs         ImportKind = "faqs"
@@ -22,6 +24,19 @@ const (
 	ImportedSavedReplies ImportKind = "replies"
 	ImportedRota         ImportKind = "rota"
 )
+
+// isKnownAt reports whether an Import can have this kind at a feature level.
+func (k ImportKind) isKnownAt(level uint64) bool {
+	switch k {
+	case ImportedChats, ImportedTickets, ImportedFAQs, ImportedPatrons, ImportedStaff, ImportedSavedReplies, ImportedQuestions:
+		return true
+	case ImportedRota:
+		return featureStagedRotas.enabledAt(level)
+	case UndetectedConversations:
+		return featureStageAnyImport.enabledAt(level)
+	}
+	return false
+}
 
 // ImportState is the state of an import.
 type ImportState string
@@ -120,18 +135,11 @@ type SetImport struct {
 
 func (x *SetImport) fileHashes() []string { return []string{x.File} }
 
-func (x *SetImport) check(s *state) error {
-	kinds := []ImportKind{
-		ImportedChats, ImportedTickets, ImportedFAQs, ImportedPatrons, ImportedStaff, ImportedSavedReplies, ImportedQuestions,
-	}
-	if s.has(featureStagedRotas) {
-		kinds = append(kinds, ImportedRota)
-	}
-
+func (x *SetImport) check(level uint64) error {
 	switch {
 	case !isPlainText(x.ID, 64):
 		return refuseField(Invalid, FieldImport)
-	case !slices.Contains(kinds, x.Kind):
+	case !x.Kind.isKnownAt(level):
 		return refuseField(Invalid, "kind")
 	case !isHexHash(x.File):
 		return refuseField(Invalid, FieldFile)
@@ -148,10 +156,10 @@ func invalidMapping(f FieldValue) bool {
 }
 
 func (x *SetImport) apply(s *state) (Result, error) {
-	if err := s.authorize(ImportRecords, AccessObject{}); err != nil {
-		return Result{}, err
+	if !s.actor().mayStage(x.Kind, s.meta.Level) {
+		return Result{}, refuse(NotAllowed)
 	}
-	if err := x.check(s); err != nil {
+	if err := x.check(s.meta.Level); err != nil {
 		return Result{}, err
 	}
 	if err := s.checkImportTargets(x.Departments); err != nil {
@@ -164,7 +172,7 @@ func (x *SetImport) apply(s *state) (Result, error) {
 		return Result{}, refuseField(NotFound, FieldImport)
 	case i != nil && i.State != ImportReady:
 		return Result{}, refuseField(Conflict, FieldImport)
-	case i == nil && s.unfinishedImports() >= maxUnfinishedImports:
+	case i == nil && s.unfinishedImports(x.Kind) >= maxUnfinishedImports:
 		return Result{}, refuseField(Busy, FieldImports)
 	case i == nil:
 		i = &Import{ID: x.ID, State: ImportReady, By: s.staffActor()}
@@ -188,11 +196,15 @@ func (x *SetImport) apply(s *state) (Result, error) {
 }
 
 // unfinishedImports counts the imports of the actor's library that still hold their files. Staff
-// outside any library share one count.
-func (s *state) unfinishedImports() (n int) {
+// outside any library share one count. Saved replies are counted apart and by uploader, so that staff
+// cannot use up the leads' imports.
+func (s *state) unfinishedImports(kind ImportKind) (n int) {
+	byUploader := func(k ImportKind) bool { return k == ImportedSavedReplies && s.has(featureStageAnyImport) }
 	own := homeLibraryOf(s.tx, s.staffActor())
 	for _, i := range find[Import](s, Range{}) {
-		if i.File != "" && homeLibraryOf(s.tx, i.By) == own {
+		switch {
+		case i.File == "" || byUploader(i.Kind) != byUploader(kind):
+		case byUploader(kind) && i.By == s.staffActor(), !byUploader(kind) && homeLibraryOf(s.tx, i.By) == own:
 			n++
 		}
 	}
@@ -306,15 +318,21 @@ func (s *state) expireImports() int { return s.dropImports(s.now) }
 
 // Imports lists the imports that the actor may manage, newest first.
 func (r Reader) Imports() []*Import {
-	all := scanAuthorized[Import](r, ImportRecords, Range{Desc: true})
-	return slices.DeleteFunc(all, func(i *Import) bool { return !r.who.ownsImport(i.By) })
+	if !r.CanStageImport(ImportedSavedReplies) && !r.require(ImportRecords) {
+		return nil
+	}
+
+	all := scan[Import](r.src, Range{Desc: true})
+	return slices.DeleteFunc(all, func(i *Import) bool { return !r.managesImport(i) })
 }
 
 // Import returns an import that the actor may manage.
 func (r Reader) Import(id string) (*Import, error) {
-	i, err := readOneAuthorized[Import](r, ImportRecords, importKey(id), FieldImport)
-	if err == nil && !r.who.ownsImport(i.By) {
-		return nil, refuseField(NotFound, FieldImport)
+	if i := load[Import](r.src, importKey(id)); i != nil && r.managesImport(i) {
+		return i, nil
 	}
-	return i, err
+	if err := r.authorize(ImportRecords, AccessObject{}); err != nil {
+		return nil, err
+	}
+	return nil, refuseField(NotFound, FieldImport)
 }

@@ -17,6 +17,23 @@ func (who AccessSubject) ownsImport(by string) bool {
 	return (by != "" && who.Kind == StaffKind && who.ID == by) || Can(who, ManageDesk, AccessObject{})
 }
 
+// mayStage reports whether the subject may stage a file of this kind, and discard it.
+func (who AccessSubject) mayStage(kind ImportKind, level uint64) bool {
+	ownReplies := kind == ImportedSavedReplies && Can(who, WriteSavedReplies, AccessObject{Owner: who.ID})
+	return Can(who, ImportRecords, AccessObject{}) || (ownReplies && featureStageAnyImport.enabledAt(level))
+}
+
+// CanStageImport reports whether SetImport accepts a file of this kind from the actor.
+func (r Reader) CanStageImport(kind ImportKind) bool {
+	level := FeatureLevel(r.src)
+	return r.who.mayStage(kind, level) && kind.isKnownAt(level)
+}
+
+// managesImport reports whether the actor may read an import.
+func (r Reader) managesImport(i *Import) bool {
+	return r.who.ownsImport(i.By) && r.who.mayStage(i.Kind, FeatureLevel(r.src))
+}
+
 // startedBy returns the subject whose permissions limit the departments of an import.
 func (i *Import) startedBy(src ReadTx) AccessSubject {
 	if i.Whole || i.By == "" {

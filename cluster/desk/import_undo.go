@@ -10,11 +10,13 @@ const undoConversationBatchSize = 25
 type UndoImport struct{ ID string }
 
 func (x *UndoImport) apply(s *state) (Result, error) {
-	if err := s.authorize(ImportRecords, AccessObject{}); err != nil {
-		return Result{}, err
+	i := s.ownImport(x.ID)
+	if i == nil || !s.actor().mayStage(i.Kind, s.meta.Level) {
+		if err := s.authorize(ImportRecords, AccessObject{}); err != nil {
+			return Result{}, err
+		}
 	}
 
-	i := s.ownImport(x.ID)
 	switch {
 	case i == nil, i.State == ImportDone && i.Until <= s.now:
 		return Result{}, refuseField(NotFound, FieldImport)

@@ -167,7 +167,7 @@ func (s *simulation) importGenerators() []generator {
 		{2, byLead, func() desk.Command {
 			return &desk.SetImport{
 				ID:          oneOf(s, s.id(), s.newID()),
-				Kind:        oneOf(s, desk.ImportedChats, desk.ImportedTickets, desk.ImportedQuestions),
+				Kind:        oneOf(s, desk.ImportedChats, desk.ImportedTickets, desk.ImportedQuestions, maybe(s, desk.ImportedSavedReplies)),
 				Name:        "export.csv",
 				File:        s.hash(),
 				Columns:     someOf(s, desk.FieldValue{Name: "name", Value: "Patron"}),

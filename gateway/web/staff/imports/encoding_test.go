@@ -101,6 +101,15 @@ func TestPartlyUTF8FileHasNoPreset(t *testing.T) {
 	}
 }
 
+func TestUndecodedConversationsAreStaged(t *testing.T) {
+	lena := newStagingLibrary(t).As("lena")
+	upload := lena.Upload("/import/chats", "", "file.csv", "Date,Question,Answer\n2020-03-16,José?,Yes\n2020-03-17,Zo\xeb?,No\n")
+	upload.AssertContains(t, http.StatusSeeOther)
+
+	lena.Get("/import/chats").AssertContains(t, http.StatusOK, "file.csv is ready for review.")
+	lena.PostAndFollow(upload.Location(), sheet.EncodingKey, "windows-1252").AssertContains(t, http.StatusOK, "Zoë?", "Import 2 tickets")
+}
+
 func TestRotaUploadAsksForEncoding(t *testing.T) {
 	const file = "who,days,from,to,place\nana,mon,9:00,13:00,Caf\x8e\n"
 	lena := newStagingLibrary(t).As("lena")

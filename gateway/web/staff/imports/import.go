@@ -123,12 +123,16 @@ func (p *Pages) withStagedPlan(
 func (p *Pages) planImport(
 	r *http.Request, who *session.Identity, k ImportKind, f *importer.File,
 ) (*importer.Plan, error) {
+	f.Owner = session.SavedReplyOwner(r, who)
+	if f.Owner == "" && !who.Lead() { // check before parsing the file
+		return nil, &desk.Error{Code: desk.NotAllowed}
+	}
+
 	release, err := session.AcquireSemaphore(r, p.importSem)
 	if err != nil {
 		return nil, err
 	}
 	defer release()
-	f.Owner = session.SavedReplyOwner(r, who)
 	f.CopyPictures = r.PostFormValue("copy_pictures") != ""
 
 	plan, err := p.importerFor(who).Plan(r.Context(), k.kind, f)
@@ -232,10 +236,6 @@ func (p *Pages) showImport(
 // ReadImport handles POST /import/KIND, which parses an upload and shows a preview. do=import skips
 // the preview where that is allowed.
 func (p *Pages) ReadImport(w http.ResponseWriter, r *http.Request, who *session.Identity, k ImportKind) error {
-	if session.SavedReplyOwner(r, who) == "" && !who.Lead() { // check before parsing the file
-		return &desk.Error{Code: desk.NotAllowed}
-	}
-
 	file, header, err := r.FormFile("file")
 	if err != nil || header.Size == 0 {
 		return p.showImport(w, r, who, &importData{Kind: k}, form.Invalid("Please choose a file.", "file").Err())
@@ -252,7 +252,7 @@ func (p *Pages) ReadImport(w http.ResponseWriter, r *http.Request, who *session.
 	}}
 
 	if k.kind == desk.ImportedChats {
-		f.Kind = "" // let the importer detect chats or tickets
+		f.Kind = desk.UndetectedConversations
 	}
 
 	plan, err := p.planImport(r, who, k, f)
@@ -265,10 +265,14 @@ func (p *Pages) ReadImport(w http.ResponseWriter, r *http.Request, who *session.
 		return p.applyImport(w, r, who, k, f, plan)
 	}
 
-	// Do not stage a file without anything to choose, or before it is known to hold chats or tickets.
-	// Only leads may stage files; other users upload theirs again.
-	hasChoices := len(plan.Columns) > 0 || (plan.EncodingQuestion != nil && f.Kind != "")
-	if !hasChoices || !who.Lead() {
+	canStage, readErr := desk.Get(r.Context(), p, who.Actor, func(rd desk.Reader) bool { return rd.CanStageImport(f.Kind) })
+	if readErr != nil {
+		return readErr
+	}
+
+	// Do not keep a refused file if no choice on the page can correct it.
+	usable := err == nil || len(plan.Columns) > 0 || plan.EncodingQuestion != nil
+	if !usable || !canStage {
 		return p.showPlan(w, r, who, k, f, plan, err)
 	}
 
@@ -401,7 +405,7 @@ type importRow struct {
 // importRows lists the imports of kind k that the user can manage.
 func (p *Pages) importRows(rd desk.Reader, who *session.Identity, k ImportKind) (out []importRow) {
 	names := rd.StaffNames()
-	if who.Lead() {
+	if rd.CanStageImport(k.kind) {
 		for _, i := range rd.Imports() {
 			if k.includes(i) {
 				row := p.importRow(rd, i)

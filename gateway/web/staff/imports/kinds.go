@@ -31,7 +31,10 @@ func (k ImportKind) MaxForm() int64 { return importer.KindOf(k.kind).MaxFile + 6
 
 // includes reports whether an import is of this kind.
 func (k ImportKind) includes(i *desk.Import) bool {
-	return i.Kind == k.kind || (i.Kind == desk.ImportedTickets && k.kind == desk.ImportedChats)
+	if i.Kind == desk.ImportedTickets || i.Kind == desk.UndetectedConversations {
+		return k.kind == desk.ImportedChats
+	}
+	return i.Kind == k.kind
 }
 
 // labelColumns returns the recognised columns, with each field replaced by its label.

@@ -79,6 +79,25 @@ func TestBrowserImportMapping(t *testing.T) {
 	s.WaitFor(`$("[value=import]").textContent === "Import 2, publish 1" && $(".mapping .badge").textContent === "1 not mapped"`)
 }
 
+func TestBrowserImportsStagedFile(t *testing.T) {
+	for _, tc := range []struct{ name, who, path, file string }{
+		{"own-replies", "ana", "/import/replies", "Name,Text\nhours,We open at nine.\n"},
+		{"faq-text", "lena", "/import/faqs", "# Do you lend kites?\n\nYes.\n"},
+	} {
+		t.Run(tc.name, func(t *testing.T) {
+			v := stafftest.NewLive(t)
+			at := v.As(tc.who).Upload(tc.path, "", "file.txt", tc.file).Location()
+
+			s := stafftest.NewScreen(t, v)
+			s.SignIn(tc.who)
+			s.Open(at)
+			s.CheckLayout("import-" + tc.name)
+			s.Run(`$("[value=import]").click()`)
+			s.WaitFor(`$(".planned caption")?.textContent === "Imported"`)
+		})
+	}
+}
+
 func TestBrowserRotaPreviewKeepsFile(t *testing.T) {
 	s := stafftest.NewScreen(t, stafftest.NewLive(t))
 	s.SignIn("lena")

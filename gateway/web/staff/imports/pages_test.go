@@ -146,7 +146,7 @@ func TestRepliesFromAFile(t *testing.T) {
 	const file = "Title;Response\nOpening hours;<p>We open at <b>nine</b>.</p>\n=sum;-1 is no formula\n"
 	ana := l.As("ana")
 	lena := l.As("lena")
-	ana.PreviewImport("/import/replies", "replies.csv", file).AssertContains(t, http.StatusOK, "2 new", "Please choose the file again.")
+	ana.PreviewImport("/import/replies", "replies.csv", file).AssertContains(t, http.StatusOK, "2 new", "Import 2 replies")
 	ana.Upload("/import/replies", "", "replies.csv", file, "do", "import").AssertContains(t, http.StatusOK, "2 new", "2 replies Ana")
 	ana.Get("/replies").AssertContains(t, http.StatusOK, "opening-hours Personal")
 	ana.Upload("/import/replies", "", "replies.csv", file, "do", "import", "shared", "1").AssertContains(t, http.StatusForbidden)
@@ -159,6 +159,39 @@ func TestRepliesFromAFile(t *testing.T) {
 	if p := l.As("ben").Get("/replies.csv"); p.Status != http.StatusOK || !strings.Contains(p.Body, "opening-hours,We open at nine.,everybody\n") || !strings.Contains(p.Body, "sum,'-1 is no formula,everybody\n") {
 		t.Errorf("got %d %s, want 200 with both replies", p.Status, p.Body)
 	}
+}
+
+func TestOperatorCorrectsMappingWithoutUploadingAgain(t *testing.T) {
+	l := newStagingLibrary(t)
+	ana := l.As("ana")
+	mapping := []string{"do", "import", "heading", "A", "holds", "name", "heading", "B", "holds", "text"}
+
+	staged := ana.Upload("/import/replies", "", "x.csv", "A,B\nOpening hours,At ten.\n", "do", "import")
+	staged.AssertContains(t, http.StatusSeeOther)
+	at := staged.Location()
+	page := ana.Get(at)
+	page.AssertContains(t, http.StatusUnprocessableEntity, "the name column is missing")
+	if strings.Contains(page.Text(), "Share with all staff") {
+		t.Error("an operator is offered to share the replies")
+	}
+
+	ana.Get("/import/replies").AssertContains(t, http.StatusOK, "x.csv is ready for review.")
+	l.As("ben").Get(at).AssertContains(t, http.StatusSeeOther)
+	ana.Post(at, append(mapping, "shared", "1")...).AssertContains(t, http.StatusForbidden)
+
+	ana.Post(at, mapping...).AssertContains(t, http.StatusOK, "1 new")
+	ana.Get("/replies").AssertContains(t, http.StatusOK, "opening-hours Personal")
+	ana.Get(at).AssertContains(t, http.StatusSeeOther)
+}
+
+func TestTextFileIsImportedFromItsPreview(t *testing.T) {
+	lena := newStagingLibrary(t).As("lena")
+	p := lena.PreviewImport("/import/faqs", "x.txt", "# Why?\n\nSo.\n")
+	p.AssertContains(t, http.StatusOK, "Import 1, publish 1")
+	lena.Post(p.Action(t, ""), "do", "import").AssertContains(t, http.StatusOK, "1 new", "1 public FAQ")
+
+	// Only editing the file corrects this one, so it is not kept.
+	lena.Upload("/import/faqs", "", "x.txt", "# Why?\n").AssertContains(t, http.StatusUnprocessableEntity, "has no answer")
 }
 
 // The patron directory page shows the directory's size, previews changes and can clear it.
