@@ -80,6 +80,8 @@ func (s *simulation) setRota() desk.Command {
 			Every: 1,
 			From:  shift.From,
 			To:    shift.From + 60,
+
+			Archived: len(rota.Shifts)%2 == 1,
 		})
 	}
 	return rota
