@@ -105,3 +105,17 @@ func TestBrowserRefusedRotaIsKept(t *testing.T) {
 	s.Run(`$("[data-mapping] .main").click()`)
 	s.WaitFor(`document.body.textContent.includes("Rota imported: 1 added")`)
 }
+
+func TestBrowserPreviewShowsWhyRotaIsRefused(t *testing.T) {
+	s := stafftest.NewScreen(t, stafftest.NewLive(t))
+	s.SignIn("lena")
+	s.Open("/rota/reference?view=import")
+	s.Run(`$("#file").files = ` + webtest.Files("spring.csv", "who,date,from,to,place,notes\nana,01-Feb,9,13,Desk,\n") + `.files`)
+	s.Run(`$("#file").dispatchEvent(new Event("change", { bubbles: true }))`)
+	s.WaitFor(`$("#rota-mapping").textContent.includes("the year is missing")`)
+
+	s.Run(`$("[value=try]").scrollIntoView()`)
+	s.Run(`$("[value=try]").click()`)
+	s.WaitFor(`document.activeElement.id === "wrong"`)
+	s.WaitFor(`((box) => document.elementFromPoint(box.x + 9, box.y + 9) === $("#wrong"))($("#wrong").getBoundingClientRect())`)
+}

@@ -38,6 +38,7 @@ function show(page: Document): void {
 function watch(form: HTMLFormElement): void {
   const previewButton = (): HTMLElement | null => form.querySelector("[value=try]");
   let changes = 0;
+  let previewClicked = false;
 
   // One request at a time, so that the server stores the latest mapping last.
   const update = async (): Promise<void> => {
@@ -54,6 +55,10 @@ function watch(form: HTMLFormElement): void {
 
     if (page?.querySelector("[data-mapping-part]")) show(page);
     else form.requestSubmit(previewButton()); // shows the error or the password prompt
+
+    // A refusal or an open question stands above the mapping, usually out of sight of the button.
+    if (previewClicked) form.querySelector<HTMLElement>(".error, select:invalid")?.focus();
+    previewClicked = false;
   };
 
   form.addEventListener("change", ({ target }) => {
@@ -78,6 +83,7 @@ function watch(form: HTMLFormElement): void {
     if (event.target !== previewButton() || !form.querySelector("[type=file]:valid")) return;
 
     event.preventDefault();
+    previewClicked = true;
     void update();
   });
 
