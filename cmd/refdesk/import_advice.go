@@ -39,12 +39,17 @@ func columnChoiceHint(r sheet.Report) string {
 		return strings.Join(flags, " ")
 	}
 
+	field := r.LikelyField(r.MustChoose)
 	if len(headings) == 1 {
-		return fmt.Sprintf(" add %s or %s", mapTo(r.LikelyField(r.MustChoose)), mapTo(""))
+		return fmt.Sprintf(" add %s or %s", mapTo(field), mapTo(""))
 	}
 
 	// Only a tally has several.
-	return fmt.Sprintf("\n  if the headings are topics, add %s\n  to ignore them, add %s", mapTo(sheet.TopicHeading), mapTo(""))
+	condition := "to count them"
+	if field == sheet.TopicHeading {
+		condition = "if the headings are topics"
+	}
+	return fmt.Sprintf("\n  %s, add %s\n  to ignore them, add %s", condition, mapTo(field), mapTo(""))
 }
 
 // addFlagHints names the flags that settle a report's warnings and questions, and returns err with its own.

@@ -4,6 +4,7 @@ package main
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"refdesk/cmd/internal/ctl"
@@ -30,6 +31,18 @@ func TestFlagHintsFollowCodes(t *testing.T) {
 	} {
 		if got := fmt.Sprint(addFlagHints(sheet.Report{}, &ctl.Error{Code: code, Text: "text"})); got != want {
 			t.Errorf("%s: got %q, want %q", code, got, want)
+		}
+	}
+}
+
+func TestColumnChoiceHintKeepsTheKindOfGrid(t *testing.T) {
+	for field, want := range map[string]string{
+		sheet.TopicHeading: `if the headings are topics, add --map "A=topic heading" --map "B=topic heading"`,
+		sheet.TimeHeading:  `to count them, add --map "A=time heading" --map "B=time heading"`,
+	} {
+		r := sheet.Report{MustChoose: "A", Undecided: []sheet.ColumnQuestion{{Field: field, Headings: []string{"A", "B"}}}}
+		if got := columnChoiceHint(r); !strings.Contains(got, want) {
+			t.Errorf("%s: got %q, want %q in it", field, got, want)
 		}
 	}
 }

@@ -53,6 +53,9 @@ func (f *questionFile) checkLayout(t *sheet.Table, overrides sheet.Overrides) er
 			break
 		}
 	}
+	if err := f.requireChoiceForOtherParts(overrides); err != nil {
+		return err
+	}
 	if f.grid != "" { // a cell's identity must not depend on the other counts, or on their total
 		f.layout = slices.DeleteFunc(f.layout, func(c layoutColumn) bool { return c.field == f.grid || (c.field == "" && c.isNumeric()) })
 	}
@@ -70,7 +73,6 @@ func (f *questionFile) checkLayout(t *sheet.Table, overrides sheet.Overrides) er
 		case f.namesFields(c, times):
 			return fmt.Errorf("the file has one row for each field of a question, with the field's name under «%.60s»; "+
 				"export or pivot it to one row for each question, with a column for each field", c.heading)
-		case sheet.Key(c.heading) == "questionid": // Libstats numbers its rows under this heading
 		case c.looksLikeCount():
 			counts = append(counts, c.heading)
 			exceedsOne = exceedsOne || slices.ContainsFunc(c.sample, func(cell string) bool { return len(cell) > 1 || cell > "1" })
@@ -88,6 +90,10 @@ func (c layoutColumn) isNumeric() bool {
 }
 
 func (c layoutColumn) looksLikeCount() bool {
+	if sheet.Key(c.heading) == "questionid" { // Libstats numbers its rows under this heading
+		return false
+	}
+
 	return !slices.ContainsFunc(c.sample, func(cell string) bool { return cell != "-" && !smallNumber.MatchString(cell) }) &&
 		slices.ContainsFunc(c.sample, func(cell string) bool { return len(cell) > 1 || cell > "0" })
 }

@@ -176,15 +176,57 @@ func (f *questionFile) requireCountChoice(headings []string, overrides sheet.Ove
 		return nil
 	}
 
-	f.MustChoose = open[0]
-	f.Undecided = slices.Insert(f.Undecided, 0, sheet.ColumnQuestion{Field: "count", Headings: open})
 	if len(open) == 1 {
+		f.mustChoose("count", open)
 		return fmt.Errorf("the column «%.60s» may hold numbers of questions; map it to \"count\", "+
 			"or choose to ignore it, which counts each row as one question", open[0])
 	}
+
+	f.mustChoose(sheet.TopicHeading, open)
 	return fmt.Errorf("the columns «%.600s» may hold numbers of questions; map each to %q, %q, %q or %q, whichever its heading is, "+
 		"or choose to ignore them, which counts each row as one question",
 		strings.Join(open, "», «"), sheet.TopicHeading, sheet.ChannelHeading, sheet.TimeHeading, sheet.DayHeading)
+}
+
+// requireChoiceForOtherParts refuses a tally of which the user has mapped some columns of numbers, until the
+// others are mapped or ignored. A column that is headed as the count or the total leaves none open.
+func (f *questionFile) requireChoiceForOtherParts(overrides sheet.Overrides) error {
+	if !f.counted {
+		return nil
+	}
+
+	countHeadings := strings.Fields(questionNames()["count"])
+	var open []string
+	for _, c := range f.layout {
+		key := sheet.Key(c.heading)
+		_, chosen := overrides[key]
+		isWhole := !chosen || isTotalHeading(c.heading) || slices.Contains(countHeadings, key)
+		if f.grid == "" && c.field == "count" && isWhole {
+			return nil
+		}
+
+		undecided := c.field == "" && !chosen && key != "" && !slices.Contains(open, c.heading)
+		if undecided && c.looksLikeCount() && !isTotalHeading(c.heading) {
+			open = append(open, c.heading)
+		}
+	}
+	if len(open) == 0 {
+		return nil
+	}
+
+	field := cmp.Or(f.grid, "count")
+	f.mustChoose(field, open)
+	if len(open) == 1 {
+		return fmt.Errorf("the column «%.60s» may hold numbers of questions too; map it to %q, or choose to ignore it", open[0], field)
+	}
+	return fmt.Errorf("the columns «%.600s» may hold numbers of questions too; map each to %q, or choose to ignore it",
+		strings.Join(open, "», «"), field)
+}
+
+// mustChoose reports the columns that stop the import, and the field that they may hold.
+func (f *questionFile) mustChoose(field string, headings []string) {
+	f.MustChoose = headings[0]
+	f.Undecided = slices.Insert(f.Undecided, 0, sheet.ColumnQuestion{Field: field, Headings: headings})
 }
 
 // timestamp returns when a row's questions were asked, for rota.ParseTimestamp. In a grid, a time range

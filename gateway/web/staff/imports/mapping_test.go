@@ -144,6 +144,7 @@ func TestTallyNeedsAChoiceForEachColumnOfCounts(t *testing.T) {
 	}
 	lena.Post(at, choose("import", "?", "?")...).AssertContains(t, http.StatusUnprocessableEntity, "«Maps», «Fees» may hold numbers")
 	lena.Post(at, choose("import", "", "?")...).AssertContains(t, http.StatusUnprocessableEntity, "«Fees» may hold numbers")
+	lena.Post(at, choose("import", "topic heading", "?")...).AssertContains(t, http.StatusUnprocessableEntity, "«Fees» may hold numbers")
 	lena.PostAndFollow(at, choose("try", "", "")...).AssertContains(t, http.StatusOK, "Import 2 questions")
 	lena.Post(at, choose("import", "topic heading", "topic heading")...).AssertContains(t, http.StatusOK, "31 new")
 }
