@@ -76,10 +76,12 @@ func (s *state) removeEmail(chat *Chat) Result {
 // deselectAllCc moves a ticket's Cc recipients to Listed after its requester's address was removed. A
 // ticket without a requester has no Cc, but staff must still be able to select and answer them.
 func (s *state) deselectAllCc(t *Ticket) {
-	cc := t.Cc
-	t.Cc = nil
-	t.addListed(cc)
-	put(s, t)
+	for _, part := range s.withOwnMerged(t) { // the patron's merged tickets have lost the address too
+		cc := part.Cc
+		part.Cc = nil
+		part.addListed(cc)
+		put(s, part)
+	}
 }
 
 // clearChatEmail removes a chat's own address, and stores the chat. If messages were about to be emailed,
