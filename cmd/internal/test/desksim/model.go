@@ -204,6 +204,8 @@ func (m *model) decide(o outcome) {
 		if x.Until != 0 {
 			m.snooze(x.Ticket)
 		}
+	case *desk.UndoTicketChange:
+		m.undoChange(x.Ticket)
 	case *desk.AbandonForward:
 		m.settle(func(d *debt) bool { return d.kind == silentTeam && d.at.Ticket == x.Ticket })
 	case *desk.DismissEntry:
@@ -230,6 +232,17 @@ func (m *model) decide(o outcome) {
 			d.kind = keptOpen
 		}
 	}
+}
+
+// undoChange settles the debts that staff had chosen to keep, and have now withdrawn with Undo. It never
+// settles a message from a patron or a team.
+func (m *model) undoChange(ticket uint64) {
+	t := m.s.thread(ticket)
+	m.settle(func(d *debt) bool {
+		withdrawn := (d.kind == snooze && t.SnoozedUntil == 0) || (d.kind == keptOpen && t.List() != desk.TicketOpen) ||
+			(d.kind == silentTeam && t.Spam)
+		return withdrawn && m.inThread(d, ticket)
+	})
 }
 
 // snooze defers the debts that a thread has now.

@@ -28,6 +28,10 @@ func (p *answerable) check(at phase) {
 		reply := &desk.ReplyTicket{Ticket: d.at.Ticket, Text: "Yes.", State: desk.TicketPending, To: []string{address}}
 		if d.from != "" {
 			reply.Cc = reply.To // staff may have removed them from the ticket
+
+			if t := s.thread(d.at.Ticket); t.Email == "" && !t.HasParticipant(address) {
+				continue // staff have removed both addresses, and must enter one first
+			}
 		}
 
 		s.reached["Answerable"]++
