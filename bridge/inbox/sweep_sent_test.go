@@ -38,7 +38,8 @@ func (s swept) sentPath() (path string) {
 
 // sentEmail returns an email from the desk's address; see from.
 func (s swept) sentEmail(name string, more ...string) string {
-	return from(name, append([]string{"From: help@desk.test", "Date: " + s.desk.Now().Format(time.RFC1123Z)}, more...)...)
+	date := max(desk.TimeOf(s.desk.Now()), s.desk.Store.Now()) // the store's timestamps can be a few milliseconds ahead
+	return from(name, append([]string{"From: help@desk.test", "Date: " + date.Std().Format(time.RFC1123Z)}, more...)...)
 }
 
 func (s swept) notice(name string, more ...string) string {
