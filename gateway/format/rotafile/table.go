@@ -184,8 +184,8 @@ func (imp *importer) importRows(t *sheet.Table, rows []sheet.Row) {
 	imp.checkWeekly(t, lines)
 }
 
-// hasColumns is the sheet.TableKind.HasColumns of a rota. A grid counts even before it is mapped, so that
-// the user gets its columns to map.
+// hasColumns reports whether a table has the columns that a rota needs. A weekly grid qualifies even if
+// its columns are not mapped yet, so that the user is shown those columns to map.
 func (imp *importer) hasColumns(t *sheet.Table) bool {
 	if t.Has(sheet.DayHeading, sheet.TimeHeading, sheet.PersonHeading) || imp.looksLikeGrid(t.FilledUnread()) {
 		return true

@@ -47,7 +47,8 @@ type Warning struct {
 	Heading string      `json:",omitempty"` // the column that Code is about, if any
 }
 
-// WarningCode identifies a warning that an option settles, so that the CLI can name its flag.
+// WarningCode identifies a warning that the user can resolve with an import option. The CLI uses the
+// code to suggest the matching flag.
 type WarningCode string
 
 // The codes of warnings.

@@ -44,7 +44,8 @@ func legacyUsername(text string) string {
 // accountOf returns the username that identifies a person without an email address. p.Account was derived
 // from source. holders has the existing and new accounts, by username.
 func accountOf(p desk.Staff, source string, holders map[string]*desk.Staff) string {
-	// Li Weiß used to get li.wei, but that may be Li Wei's own username.
+	// Imports before 0.17.0 dropped letters such as ß, so Li Weiß may already have the account li.wei.
+	// Use that account, unless its holder's name gives that username today, as Li Wei's does.
 	legacy := legacyUsername(source)
 	if s := holders[legacy]; s != nil && username(s.Name) != legacy {
 		return legacy

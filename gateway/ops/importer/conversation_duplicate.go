@@ -85,7 +85,8 @@ var changedDoubt = sheet.OpenQuestion{ID: "changed", Options: []sheet.Option{
 	{ID: "add", Label: "Add the rows with other content or another department as separate conversations"},
 }}
 
-// addsChanged reports whether the user chose to import the rows that would be repeatChanged or repeatSameStart.
+// addsChanged reports whether the user answered "add" when asked about rows that look like changed
+// versions of stored conversations. Those rows are then imported instead of skipped.
 func addsChanged(i *desk.Import) bool { return columnOverrides(i).Answer(changedDoubt) == "add" }
 
 // repeats describes the conversations of a file that the desk already has. The Worker skips them.

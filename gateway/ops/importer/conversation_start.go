@@ -182,7 +182,7 @@ func (m startMatches) repeatOf(n int, addChanged bool) repeat {
 }
 
 // countErasedStarts returns how many of the rows that are repeatSameStart may be erased conversations, and
-// the first of them. A minute has no more of those than it has erased conversations.
+// the first of them. For each start minute, it counts at most as many rows as conversations were erased.
 func (x repeats) countErasedStarts() (count, first int) {
 	counted := map[startMinute]int{}
 	for n, why := range x.asked {

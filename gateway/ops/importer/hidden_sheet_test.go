@@ -46,7 +46,8 @@ func workbooksWithHiddenSheet(t *testing.T, tables ...string) map[string]string 
 	return map[string]string{"XLSX": xlsx.String(), "XML": xml + "</Workbook>"}
 }
 
-// oldSheets have more recognised headings than any visible sheet in these tests.
+// oldSheets has the content of the hidden sheet for each kind of import. Each has more recognised headings
+// than any visible sheet in these tests, so it would be chosen if it were visible.
 var oldSheets = map[desk.ImportKind]string{
 	desk.ImportedFAQs:         "Question,Answer,Topics,Language\nOld?,Yes.,Maps,en",
 	desk.ImportedSavedReplies: "Name,Text\nold,We are closed.",

@@ -94,7 +94,7 @@ func showsValue(shown, value string) bool {
 	return strings.TrimSuffix(shown, "%") == value || (shown == "–" && (value == "" || value == "0"))
 }
 
-// showsName reports whether a row of the page has a file's name for it. The page abbreviates dates and
+// showsName reports whether a row's label on the page matches its label in the CSV file. The page abbreviates dates and
 // weekdays, and describes READ scores.
 func showsName(shown, name string) bool {
 	if day, err := time.Parse(time.DateOnly, name); err == nil {
