@@ -15,7 +15,7 @@ Developing (docs/development/contributing.md):
   make dev               Like make run, but serve the pages from the source tree
   make lint              Run go vet, staticcheck, gofumpt, Biome and the TypeScript type check
   make format            Format the files that make lint checks
-  make generate          Rebuild generated files, such as the pages' scripts
+  make generate          Rebuild generated files, such as the pages' scripts (needs Node.js and npm)
   make test-race         Run the concurrent packages under the race detector
   make test-integration  Run all tests, with browsers, real clients and servers, and earlier releases
                          (as root on Debian, it lists and then installs what is missing)
@@ -268,12 +268,12 @@ faults: go clients
 	REFDESK_SIM=60s $(GO) test -count=1 -v -timeout 20m ./cluster/sim || failed=1; \
 	echo; cat $$out; rm -f $$out; exit $$failed
 
-# About 12 minutes. docs/reference/performance.md describes the method.
+# About 15 minutes. docs/reference/performance.md describes the method.
 bench: go
 	@.ci/peers
 	$(GO) run ./cmd/internal/test/bench $(BENCH)
 
-# Compares a desk after ten busy years with one after its first, in about a quarter of an hour.
+# Compares a desk after ten busy years with one after its first, in about 20 minutes.
 bench-years: go
 	$(GO) test -timeout 60m -run '^$$' -bench Years -benchtime 20x ./cmd/internal/test/e2e
 

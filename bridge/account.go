@@ -14,7 +14,7 @@ import (
 	"github.com/emersion/go-sasl"
 
 	"refdesk/bridge/inbox"
-	"refdesk/bridge/mail"
+	"refdesk/bridge/mail/mimeparse"
 	"refdesk/bridge/maildial"
 	"refdesk/bridge/oauth"
 	"refdesk/bridge/smtpclient"
@@ -237,7 +237,7 @@ func (a *mailAccount) mailbox() inbox.IMAPConfig {
 // inbox returns an Inbox that ingests the account's email.
 func (a *mailAccount) inbox() *inbox.Inbox {
 	c := a.owner.b.inboxConfig
-	c.Learnt = func() mail.AuthTrust { return authTrust(a.testResult, a.Provider) }
+	c.Learnt = func() mimeparse.AuthTrust { return authTrust(a.testResult, a.Provider) }
 	c.Address = cmp.Or(a.Address, a.testResult.From)
 	c.Departments = a.Departments
 	if len(a.Departments) > 0 {
@@ -248,32 +248,32 @@ func (a *mailAccount) inbox() *inbox.Inbox {
 
 // listenerTrust returns which Authentication-Results to trust in email received over SMTP or LMTP:
 // those of the mail server in the configuration file.
-func (s *mailAccounts) listenerTrust() mail.AuthTrust {
+func (s *mailAccounts) listenerTrust() mimeparse.AuthTrust {
 	if a := s.byID(desk.ConfiguredMail); a != nil {
 		return authTrust(a.testResult, a.Provider)
 	}
-	return mail.AuthTrust{}
+	return mimeparse.AuthTrust{}
 }
 
 // authTrust returns which Authentication-Results to trust, based on the self-test results or else
 // on the provider's defaults.
-func authTrust(f desk.MailTestResult, provider string) mail.AuthTrust {
+func authTrust(f desk.MailTestResult, provider string) mimeparse.AuthTrust {
 	switch {
 	case !f.ChecksSenders(provider):
-	case f.AuthServID == desk.NoAuthServID, f.AuthServID == mail.MicrosoftServID:
-		return mail.AuthTrust{Microsoft: true, Hosts: f.Hosts}
+	case f.AuthServID == desk.NoAuthServID, f.AuthServID == mimeparse.MicrosoftServID:
+		return mimeparse.AuthTrust{Microsoft: true, Hosts: f.Hosts}
 	case f.AuthServID != "":
-		return mail.AuthTrust{
+		return mimeparse.AuthTrust{
 			ServIDs:   []string{f.AuthServID},
 			Hosts:     f.Hosts,
 			Microsoft: provider == desk.ProviderMicrosoft,
 		}
 	case provider == desk.ProviderMicrosoft:
-		return mail.AuthTrust{Microsoft: true}
+		return mimeparse.AuthTrust{Microsoft: true}
 	case provider == desk.ProviderGoogle: // Gmail names the delivering host by its IPv6 address
-		return mail.AuthTrust{ServIDs: []string{"mx.google.com"}, Hosts: []string{"google.com", "2002"}}
+		return mimeparse.AuthTrust{ServIDs: []string{"mx.google.com"}, Hosts: []string{"google.com", "2002"}}
 	}
-	return mail.AuthTrust{}
+	return mimeparse.AuthTrust{}
 }
 
 // protocol distinguishes an account's SMTP server from its IMAP server.

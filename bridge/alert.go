@@ -30,7 +30,7 @@ func (b *Bridge) chatAlert(e *desk.Event, waited uint64) webhook.Alert {
 		Chat:       e.Chat,
 		Department: e.Department,
 		Waited:     time.Duration(waited) * time.Second,
-		Board:      b.pageURL("/board"),
+		URL:        b.pageURL(fmt.Sprint("/chats/", e.Chat)),
 	}
 }
 
@@ -155,10 +155,10 @@ func (b *Bridge) mailAccountAlert(s desk.MailAccountStatus, days uint64) webhook
 
 	name := account.Name()
 	a := webhook.Alert{
-		Kind:  "mail-account",
-		Head:  "Email for " + name + " has stopped",
-		Said:  DescribeMailAccountProblem(account, s),
-		Board: b.pageURL("/mail-accounts"),
+		Kind: "mail-account",
+		Head: "Email for " + name + " has stopped",
+		Said: DescribeMailAccountProblem(account, s),
+		URL:  b.pageURL("/mail-accounts"),
 	}
 
 	if days > 0 {
@@ -189,17 +189,17 @@ func (b *Bridge) failedBackup(r desk.Reader) (*webhook.Alert, error) {
 	}
 
 	return &webhook.Alert{
-		Kind:  "backup",
-		Head:  "The desk’s backup needs attention",
-		Said:  DescribeBackupProblem(x.Problem),
-		Board: b.pageURL("/nodes"),
+		Kind: "backup",
+		Head: "The desk’s backup needs attention",
+		Said: DescribeBackupProblem(x.Problem),
+		URL:  b.pageURL("/nodes"),
 	}, nil
 }
 
 // SendClusterAlert sends a cluster alert from any node, bypassing the Raft log. Without a quorum it goes
 // only to webhooks, not by email.
 func (b *Bridge) SendClusterAlert(ctx context.Context, head, text string, majority bool) {
-	a := webhook.Alert{Kind: "nodes", Head: head, Said: text, Board: b.pageURL("/nodes")}
+	a := webhook.Alert{Kind: "nodes", Head: head, Said: text, URL: b.pageURL("/nodes")}
 	b.notifier.Notify(a)
 	b.webhooks.sendDirect(ctx, a)
 	if majority {

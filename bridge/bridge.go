@@ -28,6 +28,7 @@ import (
 
 	"refdesk/bridge/inbox"
 	"refdesk/bridge/mail"
+	"refdesk/bridge/mail/mimeparse"
 	"refdesk/bridge/sms"
 	"refdesk/bridge/smtpclient"
 	"refdesk/bridge/webhook"
@@ -57,6 +58,8 @@ type Config struct {
 	// TicketWarning returns a subject prefix for staff notifications about a ticket, such as
 	// "May be in danger: ", or "" for none. It may be nil.
 	TicketWarning func(desk.Reader, *desk.Ticket) string
+	// SuggestsDanger reports whether the author of a text may be in danger. It may be nil.
+	SuggestsDanger func(text string) bool
 	// CheckStaffReply returns the reason why a text seems unfinished or not meant for the patron, or "".
 	// r reads as the author. It may be nil.
 	CheckStaffReply func(r desk.Reader, author string, ticket uint64, text string) desk.NotSentReason
@@ -73,7 +76,7 @@ type Config struct {
 	Listen   net.Listener // for incoming SMTP or LMTP; may be nil
 	LMTP     bool         // serve LMTP instead of SMTP on Listen
 	StartTLS *tls.Config  // enables STARTTLS on Listen if not nil
-	Trust    mail.AuthTrust
+	Trust    mimeparse.AuthTrust
 	// Shared is set if ShareConfiguredAccount has already copied LocalConfig.Account to the store.
 	Shared bool
 	// NoAccounts disables the stored mail accounts: no sending, fetching or token refreshes.
@@ -166,6 +169,7 @@ func New(cfg Config, store desk.Store, leader desk.Leader, blobs desk.Blobs) (*B
 		Redraft:  b.redraft,
 
 		CheckStaffReply: cfg.CheckStaffReply,
+		SuggestsDanger:  cfg.SuggestsDanger,
 	}
 
 	b.inbox = inbox.New(b.inboxConfig, store, b.blobs)

@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"refdesk/bridge/mail"
+	"refdesk/bridge/mail/mimeparse"
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/locale"
 	"refdesk/cluster/desk/rota"
@@ -48,6 +49,7 @@ type thread struct {
 	quote   *desk.Quote       // nil = none
 	copied  *desk.TicketEntry // what the first email of a forward includes; otherwise nil
 	keys    mail.Keyring      // signs the ticket's tokens
+	timedID bool              // every node can parse the result of mail.WithEntryTime
 	plus    desk.MailTestOutcome
 	zone    *time.Location
 	due     time.Time // acknowledgements only: see answerDue
@@ -55,6 +57,7 @@ type thread struct {
 	repliesToDigest bool // acknowledgements only: the ticket is a reply to a queue notification
 
 	files        []mail.File // attached by the author
+	linked       []fileLink  // the author's files that the email has no room for
 	ownSignature string      // the author's; "" = the default
 }
 
@@ -89,8 +92,11 @@ func (b *Bridge) composeThread(ctx context.Context, t *thread) (err error) {
 		From:      t.address,
 		Seq:       t.seq,
 	}
+	if t.timedID {
+		x.MessageID = mail.WithEntryTime(x.MessageID, e.At)
+	}
 
-	t.files, err = b.attachments(ctx, e)
+	t.files, t.linked, err = b.attachments(ctx, e)
 	if err != nil {
 		return b.failIfFileLost(ctx, x, err)
 	}
@@ -128,22 +134,33 @@ func (b *Bridge) composeThread(ctx context.Context, t *thread) (err error) {
 	return err
 }
 
-// attachments loads the files attached to a reply. Their total size is at most
-// desk.MaxAttachedBytes.
-func (b *Bridge) attachments(ctx context.Context, e *desk.TicketEntry) (out []mail.File, err error) {
+// fileLink is a file that an email offers for download.
+type fileLink struct{ name, url string }
+
+// attachments loads those files of a reply that its email carries, and returns links to the others
+// without reading them.
+func (b *Bridge) attachments(ctx context.Context, e *desk.TicketEntry) (out []mail.File, links []fileLink, err error) {
 	files, err := read(ctx, b, func(r desk.Reader) ([]*desk.File, error) { return r.AttachedFiles(e.Ticket, e.N) })
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 
-	for _, f := range files {
+	attached, linked := desk.SplitLinkedFiles(e.Text, files)
+	for _, f := range linked {
+		if b.cfg.FileURL == nil {
+			return nil, nil, errors.New("link a file: the bridge has no file URLs")
+		}
+		links = append(links, fileLink{f.Name, b.cfg.FileURL(&desk.File{ID: f.ID})}) // a name could make it wrap
+	}
+
+	for _, f := range attached {
 		data, err := b.readBlob(ctx, f.Hash, desk.MaxFile)
 		if err != nil {
-			return nil, fmt.Errorf("attach a file: %w", err)
+			return nil, nil, fmt.Errorf("attach a file: %w", err)
 		}
 		out = append(out, mail.File{Name: f.Name, Type: f.Type, Data: data, Width: int(f.Width)})
 	}
-	return out, nil
+	return out, links, nil
 }
 
 // readThread loads the data needed to compose the message for entry n of a ticket.
@@ -168,6 +185,7 @@ func (b *Bridge) readThread(r desk.Reader, ticket, n uint64) (*thread, error) {
 
 	t.before = slices.DeleteFunc(t.before, func(o *desk.TicketEntry) bool { return o.N >= e.N })
 	t.keys = b.keys.BoundTo(t.ticket.Opened)
+	t.timedID = r.CanTimeMessageIDs()
 	t.library = b.libraryName(r, t.ticket.Department)
 	t.brand = readBrand(r, t.ticket)
 	scope := r.MailScope(t.ticket.Department)
@@ -256,7 +274,7 @@ func (b *Bridge) addressOf(r desk.Reader, scope desk.MailScope, department strin
 func (b *Bridge) draft(t *thread, x *desk.ComposeMail) mail.Draft {
 	sum := sha256.Sum256([]byte(x.MessageID + strconv.FormatInt(int64(x.Date), 10)))
 	d := mail.Draft{
-		From:      mail.Address{Name: t.library, Addr: t.address},
+		From:      mimeparse.Address{Name: t.library, Addr: t.address},
 		Subject:   t.subject.text,
 		Reply:     t.subject.reply,
 		Date:      x.Date.Std(),
@@ -268,7 +286,7 @@ func (b *Bridge) draft(t *thread, x *desk.ComposeMail) mail.Draft {
 	}
 
 	if t.plus != desk.MailTestNo {
-		d.ReplyTo = mail.Address{Addr: mail.WithTag(t.address, t.keys.ReplyTag(t.entry.Ticket))}
+		d.ReplyTo = mimeparse.Address{Addr: mail.WithTag(t.address, t.keys.ReplyTag(t.entry.Ticket))}
 	}
 
 	d.To, d.Cc = recipients(t.entry.Recipients, t.ticket, d.From)
@@ -297,21 +315,21 @@ func (b *Bridge) draft(t *thread, x *desk.ComposeMail) mail.Draft {
 
 // recipients returns the To and Cc addresses. Invalid addresses are omitted here, and reported to
 // staff when the message is sent.
-func recipients(all []string, ticket *desk.Ticket, self mail.Address) (to, cc []mail.Address) {
+func recipients(all []string, ticket *desk.Ticket, self mimeparse.Address) (to, cc []mimeparse.Address) {
 	for _, a := range all {
 		switch {
 		case !mail.IsSendableAddress(a):
 		case len(to) > 0:
-			cc = append(cc, mail.Address{Addr: a})
+			cc = append(cc, mimeparse.Address{Addr: a})
 		case strings.EqualFold(a, ticket.Email):
-			to = []mail.Address{{Name: ticket.Name, Addr: a}}
+			to = []mimeparse.Address{{Name: ticket.Name, Addr: a}}
 		default:
-			to = []mail.Address{{Addr: a}}
+			to = []mimeparse.Address{{Addr: a}}
 		}
 	}
 
 	if len(to) == 0 {
-		to = []mail.Address{self}
+		to = []mimeparse.Address{self}
 	}
 	return to, cc
 }

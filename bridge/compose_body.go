@@ -29,7 +29,7 @@ func (t *thread) writeBody(d *mail.Draft, lang *locale.Language) {
 	if t.entry.Purpose == desk.MailAck {
 		body = t.acknowledgementBody(lang)
 	} else {
-		body = t.answerBody(d.EmbedPicture)
+		body = t.answerBody(lang, d.EmbedPicture)
 		quote = cmp.Or(t.forwardedText(), t.quoteText())
 	}
 
@@ -51,11 +51,19 @@ func (t *thread) writeBody(d *mail.Draft, lang *locale.Language) {
 	d.HTML = htmlDocument(lang, body.html)
 }
 
-// answerBody returns a staff member's text and signature.
-func (t *thread) answerBody(picture func(name string) string) emailBody {
+// answerBody returns a staff member's text, linked files and signature.
+func (t *thread) answerBody(lang *locale.Language, picture func(name string) string) emailBody {
 	e := t.entry
 	text := safelink.Unwrap(e.Text) // a link pasted from Outlook or Teams has the address of its recipient
 	body := emailBody{richtext.Text(text, e.Formatted), asHTML(text, e.Formatted, picture)}
+	if len(t.linked) > 0 {
+		parts := []string{lang.Mail.Fill("answer.links")}
+		for _, f := range t.linked {
+			parts = append(parts, f.name+"\n"+f.url)
+		}
+		links := strings.Join(parts, "\n\n")
+		body.add(links, asHTML(links, false, nil))
+	}
 	if t.author == "" {
 		return body
 	}

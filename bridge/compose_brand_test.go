@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"refdesk/bridge/mail"
+	"refdesk/bridge/mail/mimeparse"
 	"refdesk/bridge/mailtest"
 	"refdesk/cluster/desk"
 )
@@ -112,7 +113,7 @@ func TestRepliesHideBrand(t *testing.T) {
 
 			plain, page := c.Answer(text, sent)
 			raw, err := mail.Compose(mail.Draft{
-				From: mail.Address{Name: "Mara Test", Addr: "mara@patron.test"}, To: m.From, Subject: m.Subject, Date: r.desk.Now(),
+				From: mimeparse.Address{Name: "Mara Test", Addr: "mara@patron.test"}, To: m.From, Subject: m.Subject, Date: r.desk.Now(),
 				MessageID: "<" + text[:1] + "@patron.test>", InReplyTo: m.MessageID, Boundary: "boundary", Text: plain, HTML: page,
 			})
 			if err != nil {

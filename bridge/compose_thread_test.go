@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"refdesk/bridge/mail"
+	"refdesk/bridge/mail/mimeparse"
 	"refdesk/cluster/desk"
 )
 
@@ -21,8 +22,8 @@ const (
 // incoming returns an email to the desk. If to is not nil, it is a reply that quotes it.
 func (r *rig) incoming(from, text string, to *mail.Message) mail.Draft {
 	d := mail.Draft{
-		From:      mail.Address{Addr: from},
-		To:        []mail.Address{{Addr: "help@desk.test"}},
+		From:      mimeparse.Address{Addr: from},
+		To:        []mimeparse.Address{{Addr: "help@desk.test"}},
 		Subject:   "Journal access",
 		Date:      r.desk.Now(),
 		MessageID: "<" + rand.Text() + "@patron.test>",
@@ -180,7 +181,7 @@ func TestAsideSharesNoQuoteOrReference(t *testing.T) {
 	}
 
 	shared := r.incoming(expertAddress, "As I told you both.", aside)
-	shared.Cc = []mail.Address{{Addr: patronAddress}}
+	shared.Cc = []mimeparse.Address{{Addr: patronAddress}}
 	r.ingestDraft(shared)
 	assertQuote(t, r.emailFor(both), "As I told you both.")
 }

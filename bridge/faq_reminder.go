@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"refdesk/bridge/mail"
+	"refdesk/bridge/mail/mimeparse"
 	"refdesk/cluster/desk"
 )
 
@@ -53,8 +54,8 @@ func (b *Bridge) faqReminderDraft(r desk.Reader, n *desk.StaffNotice) (mail.Draf
 		p.Name, subject, strings.Join(list, "\n"), b.pageURL("/faqs?show=due"))
 
 	return mail.Draft{
-		From:      mail.Address{Name: r.LibraryName(department), Addr: b.fromAddress(r, department)},
-		To:        []mail.Address{{Name: p.Name, Addr: p.Email}},
+		From:      mimeparse.Address{Name: r.LibraryName(department), Addr: b.fromAddress(r, department)},
+		To:        []mimeparse.Address{{Name: p.Name, Addr: p.Email}},
 		Subject:   subject,
 		MessageID: fmt.Sprintf("<faqs.%s.%s@%s>", n.Account, strconv.FormatInt(int64(n.At), 36), b.cfg.Domain),
 		Instance:  b.instance,

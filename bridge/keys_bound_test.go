@@ -8,10 +8,13 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"refdesk/bridge/mail"
+	"refdesk/bridge/mail/mimeparse"
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/desktest"
 )
 
 // keysOf returns the keys that sign a ticket's tokens.
@@ -82,6 +85,42 @@ func TestRevertedDeskRejectsLostTokens(t *testing.T) {
 
 	reverted.assertThreads("ann@patron.test", toAnn, 1, false)
 	reverted.assertThreads("bob@patron.test", toBob, 1, true)
+}
+
+func TestRevertedDeskRepeatsNoMessageIDInSurvivingTicket(t *testing.T) {
+	now := time.Now()
+	synctest.Test(t, func(t *testing.T) { // the clock stands still, so both desks open the same ticket
+		time.Sleep(time.Until(now)) // the fake clock starts before the store's first timestamp
+
+		lost := newRig(t)
+		reverted := newRig(t)
+		for _, r := range []*rig{lost, reverted} {
+			r.desk.Ask("Ann", "ann@patron.test", "May Ann renew?")
+		}
+
+		before := lost.sendAnswer(1)
+		reverted.desk.Advance(time.Minute)
+		after := reverted.sendAnswer(1)
+		if before.MessageID == after.MessageID {
+			t.Errorf("Message-ID %s was used again", before.MessageID)
+		}
+
+		reverted.assertThreads("ann@patron.test", before, 1, true)
+		reverted.assertThreads("ann@patron.test", after, 1, true)
+	})
+}
+
+func TestMessageIDHasNoTimeDuringAnUpgrade(t *testing.T) {
+	r := newRig(t)
+	r.desk.Store = desktest.NewLiveStore(r.desk.Now)
+	r.desk.Admin(&desk.RaiseLevel{Level: desk.Floor})
+	r.desk.Admin(&desk.SetDepartment{Department: desk.Department{ID: "reference", Name: "Reference", Default: true}})
+
+	ticket := r.desk.Ask("Ann", "ann@patron.test", "May Ann renew?")
+	r.b.composePending(t.Context())
+	if got, want := r.entry(ticket, 2).MessageID, r.keysOf(ticket).MessageID(ticket, 2, "desk.test"); got != want {
+		t.Errorf("got Message-ID %s, want %s, which every node can parse", got, want)
+	}
 }
 
 func TestRevertedDeskRejectsLostStaffTokens(t *testing.T) {
@@ -218,5 +257,5 @@ func TestUnboundTokensStillThread(t *testing.T) {
 
 	old := drafts[i]
 	old.MessageID = r.b.keys.MessageID(1, n, r.b.cfg.Domain)
-	r.assertThreads(ann, &mail.Message{ReplyTo: []mail.Address{old.ReplyTo}, MessageID: old.MessageID, Text: old.Text}, 1, true)
+	r.assertThreads(ann, &mail.Message{ReplyTo: []mimeparse.Address{old.ReplyTo}, MessageID: old.MessageID, Text: old.Text}, 1, true)
 }

@@ -9,6 +9,7 @@ import (
 	"fmt"
 
 	"refdesk/bridge/mail"
+	"refdesk/bridge/mail/mimeparse"
 	"refdesk/cluster/desk"
 )
 
@@ -19,15 +20,15 @@ func (b *Bridge) StoreFiles(ctx context.Context, q *desk.AskQuestion, files []ma
 }
 
 func (b *Bridge) keepFiles(ctx context.Context, q *desk.AskQuestion, subject string, files []mail.File) error {
-	to := mail.Address{Addr: "desk@" + b.cfg.Domain}
-	from := mail.Address{Name: q.Name, Addr: q.Email}
+	to := mimeparse.Address{Addr: "desk@" + b.cfg.Domain}
+	from := mimeparse.Address{Name: q.Name, Addr: q.Email}
 	if !mail.IsSendableAddress(from.Addr) { // a missing or mistyped address must not lose the question
 		from.Addr = to.Addr
 	}
 
 	raw, err := mail.Compose(mail.Draft{
 		From:      from,
-		To:        []mail.Address{to},
+		To:        []mimeparse.Address{to},
 		Subject:   subject,
 		Date:      b.cfg.Now(),
 		MessageID: fmt.Sprintf("<%s@%s>", rand.Text(), b.cfg.Domain),

@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"refdesk/bridge/mail"
+	"refdesk/bridge/mail/mimeparse"
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lib/lifetime"
 )
@@ -46,10 +47,13 @@ var digestHeadings = map[desk.QueueReason]string{
 	desk.QueueOverdue:    "Ticket %d is overdue in %s",
 	desk.QueueAssigned:   "New ticket %d for you in %s",
 	desk.QueueWaiting:    "Ticket %d is waiting in %s",
+	desk.QueueTeamSilent: "A forward of ticket %d in %s is still unanswered",
 
 	desk.QueueOwnAssigned: "Ticket %d was assigned to you in %s",
 	desk.QueueOwnMessage:  "New message on your ticket %d in %s",
 	desk.QueueOwnWaiting:  "Your ticket %d is waiting in %s",
+
+	desk.QueueOwnTeamSilent: "A forward of your ticket %d in %s is still unanswered",
 }
 
 // writeDigests queues the emails for queue subscribers and team addresses.
@@ -97,8 +101,8 @@ func (b *Bridge) composeDigest(r desk.Reader, d desk.DueDigest) (x *desk.SendDig
 		Date:      desk.TimeOf(b.cfg.Now()),
 	}
 	x.Mail.Body, err = mail.Compose(mail.Draft{
-		From:      mail.Address{Name: b.libraryName(r, department), Addr: x.Mail.From},
-		To:        []mail.Address{{Addr: d.Address}},
+		From:      mimeparse.Address{Name: b.libraryName(r, department), Addr: x.Mail.From},
+		To:        []mimeparse.Address{{Addr: d.Address}},
 		Subject:   warnings[listed[0].Number] + digestSubject(r, d),
 		Date:      x.Mail.Date.Std(),
 		MessageID: x.Mail.MessageID,
@@ -151,7 +155,7 @@ func (b *Bridge) digestAction(r desk.Reader, t desk.DigestTicket) string {
 		return "It made no ticket in " + digestDepartment(r, t.Department) + ". If you have something to add, contact " +
 			digestDepartment(r, t.Holder) + "."
 	}
-	return b.pageURL(fmt.Sprintf("/tickets/%d", t.Number))
+	return b.pageURL(desk.TicketPath(t.Number, t.Forward))
 }
 
 func digestHeading(r desk.Reader, t desk.DigestTicket) string {

@@ -61,6 +61,50 @@ func TestDigestAndOneOverdueReminder(t *testing.T) {
 	r.expectDigests(48*time.Hour, 2)
 }
 
+func TestOneReminderOfSilentTeamAfterThreeWorkingDays(t *testing.T) {
+	for _, byEmail := range []bool{false, true} {
+		r := newRig(t)
+		r.cfg.Board = func() string { return "https://desk.test/board" }
+		r.newBridge()
+		r.staffByMail("ana@staff.example")
+		r.desk.Admin(&desk.SetStaffMail{Account: "ana", On: byEmail})
+		r.desk.Staff("ana", &desk.SetQueueSubscriptions{Account: "ana", Departments: []string{"reference"}})
+
+		// The desk is open on one day a week, which is not today.
+		var hours []desk.OpeningSpan
+		for _, h := range rota.AlwaysOpen() {
+			if h.Weekday == uint8(r.cfg.Now().UTC().Add(48*time.Hour).Weekday()) {
+				hours = append(hours, h)
+			}
+		}
+		r.desk.Admin(&desk.SetDepartment{Department: desk.Department{ID: "reference", Name: "Reference", Default: true, Hours: hours}})
+		r.desk.Ask("Mia", "mia@patron.test", "Where?")
+		r.desk.Staff("ana", &desk.ForwardTicket{Ticket: 1, To: []string{"it@campus.test"}, Text: "Can you check?"})
+
+		for week, want := range []int{0, 0, 1, 1} {
+			r.desk.Advance(7 * 24 * time.Hour)
+			newSender(r.b, 1).reportOverdue(t.Context())
+			r.desk.Advance(time.Minute)
+			r.b.writeDigests(t.Context())
+			r.b.writeStaffNotices(t.Context())
+
+			got := 0
+			r.desk.Read(func(rd desk.Reader) error {
+				for _, out := range rd.Outbox(desk.PageRequest{}).Rows {
+					m := mail.Parse(t.Context(), bytes.NewReader(out.Body))
+					if strings.Contains(m.Text, "/tickets/1#forward-2") && out.To[0] == "ana@staff.example" {
+						got++
+					}
+				}
+				return nil
+			})
+			if got != want {
+				t.Errorf("by email %v, week %d: got %d reminders, want %d", byEmail, week+1, got, want)
+			}
+		}
+	}
+}
+
 func TestNoDigestForOwnOrImportedMail(t *testing.T) {
 	r := newQueueRig(t)
 	r.desk.Ask("Mia", "mia@patron.test", "Where?")

@@ -11,7 +11,7 @@ import (
 	"sync"
 	"time"
 
-	"refdesk/bridge/mail"
+	"refdesk/bridge/mail/mimeparse"
 	"refdesk/cluster/desk"
 )
 
@@ -114,7 +114,7 @@ func (t *refusalTracker) accepted(account, from, to string) {
 	}
 	t.reached[recipientHash(to)] = true
 
-	external := !mail.SameOrganisation(domainOf(from), domainOf(to))
+	external := !mimeparse.SameOrganisation(domainOf(from), domainOf(to))
 	recovered := false
 	for id, r := range t.byMail {
 		sameDomain := domainOf(r.recipient) == domainOf(to)

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"refdesk/bridge/mail"
+	"refdesk/bridge/mail/mimeparse"
 	"refdesk/bridge/smtpclient"
 	"refdesk/cluster/desk"
 )
@@ -128,7 +129,7 @@ func TestQueuedMailUsesItsDepartmentsNewAccount(t *testing.T) {
 
 		stored, _ := r.parsed(ticket, n)
 		sent := mail.Parse(t.Context(), strings.NewReader(string(server.all()[1].Body)))
-		from := mail.Address{Name: stored.FromAddress().Name, Addr: "reference@library.test"}
+		from := mimeparse.Address{Name: stored.FromAddress().Name, Addr: "reference@library.test"}
 		if got := sent.FromAddress(); got != from {
 			t.Errorf("From: got %v, want %v", got, from)
 		}

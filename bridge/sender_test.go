@@ -450,7 +450,7 @@ func TestAlert(t *testing.T) {
 
 	r.b.alertUnclaimed(t.Context(), desk.Event{Kind: desk.AlertRaised, Chat: 57, Department: "reference", N: 60})
 	got := s.all()
-	if len(got) != 1 || got[0].To[0] != "desk@staff.example" || !strings.Contains(string(got[0].Body), "Chat 57 in Reference has waited for 1m0s") {
+	if len(got) != 1 || got[0].To[0] != "desk@staff.example" || !strings.Contains(string(got[0].Body), "Chat 57 in Reference has waited for 1 minute") {
 		t.Errorf("sent %q", got)
 	}
 

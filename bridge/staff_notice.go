@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"refdesk/bridge/mail"
+	"refdesk/bridge/mail/mimeparse"
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
 	"refdesk/cluster/lib/lifetime"
@@ -116,11 +117,16 @@ func (b *Bridge) staffDraft(r desk.Reader, n *desk.StaffNotice) (d mail.Draft, n
 		warning = b.cfg.TicketWarning(r, t)
 	}
 
-	body = strings.TrimSpace(body + "\n\n" + b.pageURL(fmt.Sprintf("/tickets/%d", t.Number)))
+	path := desk.TicketPath(t.Number, 0)
+	if n.Kind == desk.StaffTeamSilent {
+		path = desk.TicketPath(t.Parent, t.Number)
+	}
+
+	body = strings.TrimSpace(body + "\n\n" + b.pageURL(path))
 	noticeID := strconv.FormatInt(int64(n.At), 36) + string(n.Kind) // see RepliesToNoReplyNotice
 	d = mail.Draft{
-		From:      mail.Address{Name: library, Addr: from},
-		To:        []mail.Address{{Name: p.Name, Addr: p.Email}},
+		From:      mimeparse.Address{Name: library, Addr: from},
+		To:        []mimeparse.Address{{Name: p.Name, Addr: p.Email}},
 		Subject:   warning + noticeSubject(r, t),
 		Tag:       t.Number,
 		MessageID: fmt.Sprintf("<%d.%s@%s>", t.Number, noticeID, b.cfg.Domain),
@@ -133,7 +139,7 @@ func (b *Bridge) staffDraft(r desk.Reader, n *desk.StaffNotice) (d mail.Draft, n
 		keys := b.keys.BoundTo(t.Opened)
 		d.MessageID = keys.StaffMessageID(t.Number, token.Number, noticeID, b.cfg.Domain)
 		if b.plusAddressing(r, nil, from) != desk.MailTestNo {
-			d.ReplyTo = mail.Address{Addr: mail.WithTag(from, keys.StaffTag(t.Number, token.Number))}
+			d.ReplyTo = mimeparse.Address{Addr: mail.WithTag(from, keys.StaffTag(t.Number, token.Number))}
 		}
 	}
 
@@ -250,8 +256,8 @@ func (b *Bridge) profileReminderDraft(r desk.Reader, n *desk.StaffNotice) (mail.
 		p.Name, l.Name, l.ProfileConfirmed.Std().In(rota.LibraryZone(r, l)).Format("2 January 2006"), b.pageURL("/libraries/"+l.ID+"/card"))
 
 	return mail.Draft{
-		From:      mail.Address{Name: l.Name, Addr: from},
-		To:        []mail.Address{{Name: p.Name, Addr: p.Email}},
+		From:      mimeparse.Address{Name: l.Name, Addr: from},
+		To:        []mimeparse.Address{{Name: p.Name, Addr: p.Email}},
 		Subject:   "Is the profile of " + l.Name + " up to date?",
 		MessageID: fmt.Sprintf("<card.%s.%s.%s@%s>", l.ID, n.Account, strconv.FormatInt(int64(n.At), 36), b.cfg.Domain),
 		Instance:  b.instance,
@@ -279,6 +285,9 @@ func staffText(r desk.Reader, n *desk.StaffNotice, t *desk.Ticket, entries []*de
 	}
 	if n.Kind == desk.StaffBounced {
 		return "A reply in " + about + ", could not be delivered. " + mail.StaffBouncedAdvice, nil
+	}
+	if n.Kind == desk.StaffTeamSilent {
+		return t.Email + " has not answered " + about + ". You can write to them again there, or stop waiting.", nil
 	}
 	if n.Kind == desk.StaffHeld { // anyone may have written it, so nothing is quoted
 		return "An email in " + about + ", is waiting for review, because its sender has to be checked. " + mail.StaffHeldAdvice, nil

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"refdesk/bridge/mail"
+	"refdesk/bridge/mail/mimeparse"
 	"refdesk/bridge/mailtest"
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lib/testenv"
@@ -212,7 +213,7 @@ func TestStaffAnswerThroughPostfixAndDovecot(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r.cfg.Trust = mail.AuthTrust{ServIDs: []string{"mx.desk.test"}, Hosts: []string{"desk.test", host}}
+	r.cfg.Trust = mimeparse.AuthTrust{ServIDs: []string{"mx.desk.test"}, Hosts: []string{"desk.test", host}}
 	r.newBridge()
 	r.staffByMail("bob@patron.test")
 	r.startBridge()

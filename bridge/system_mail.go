@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"refdesk/bridge/mail"
+	"refdesk/bridge/mail/mimeparse"
 	"refdesk/bridge/maildial"
 	"refdesk/bridge/smtpclient"
 	"refdesk/cluster/desk"
@@ -112,8 +113,8 @@ func (b *Bridge) composeSystemMailFrom(ctx context.Context, from string, l desk.
 
 	m.Deadline = l.Deadline
 	m.Body, err = mail.Compose(mail.Draft{
-		From:      mail.Address{Name: library, Addr: from},
-		To:        []mail.Address{{Name: l.Name, Addr: l.To}},
+		From:      mimeparse.Address{Name: library, Addr: from},
+		To:        []mimeparse.Address{{Name: l.Name, Addr: l.To}},
 		Subject:   l.Subject,
 		Date:      now,
 		MessageID: m.MessageID,

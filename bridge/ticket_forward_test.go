@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"refdesk/bridge/mail"
+	"refdesk/bridge/mail/mimeparse"
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lib/testenv"
 )
@@ -131,7 +132,7 @@ func (w *leakWorld) receive(from *audience) desk.Result {
 		if w.random.IntN(2) == 0 {
 			d.To = other.last.ReplyTo
 		} else {
-			d.Cc = []mail.Address{{Addr: other.address}}
+			d.Cc = []mimeparse.Address{{Addr: other.address}}
 		}
 	}
 

@@ -54,6 +54,10 @@ func (b *Bridge) webhookMessage(
 	}
 
 	m := &webhook.Message{ID: id, Type: string(due.Type), At: e.At.Std(), Data: webhook.Data{Department: e.Department}}
+	if due.Type == desk.HelpRequestedType {
+		return m, b.describeHelpRequest(r, m, e)
+	}
+
 	department := departmentName(r, e.Department)
 	var send bool
 	var err error

@@ -113,6 +113,10 @@ func Open(cfg Config) (_ *Cluster, err error) {
 	c.Consensus.Run()
 	c.Members.Run(cfg.Learning)
 	c.Files.Run(c.Members.Ready())
+	if cfg.Learning { // it never becomes ready, and can fetch any file again
+		c.Files.StartRemovals()
+	}
+
 	c.life.Go(c.purgeErased)
 	c.staleLog.Set() // the previous process may have exited with a purge pending
 	c.life.Go(c.purgeStaleLog)
@@ -220,15 +224,15 @@ func (h host) LeaderTasks() []func(*consensus.Leadership) {
 
 func (h host) Applied(e desk.Event) {
 	h.c.Members.Applied(e)
+	if needsPurge(e) {
+		h.c.erased.Set()
+	}
+
 	switch e.Kind {
 	case desk.FileGone:
 		h.c.Files.Remove(e.Value)
 	case desk.LevelRaised:
 		h.c.Files.RecordsChanged()
-	case desk.ChatMessageRedacted, desk.ContentRemoved, desk.ErasureDone:
-		if e.Value != desk.Corrected { // a corrected typo does not justify a purge
-			h.c.erased.Set()
-		}
 	case desk.ChatMasked, desk.TicketChanged, desk.ConversationImported, desk.ConversationGone:
 		expired := e.Value == desk.ValueMasked || e.Value == desk.ValuePurged
 		if expired || e.Kind == desk.ConversationImported || e.Kind == desk.ConversationGone {
@@ -260,6 +264,7 @@ func (c *Cluster) beforeReady() bool {
 	}
 
 	c.forks.Store(&forks)
+	c.Files.StartRemovals()
 	return err == nil && c.finishErasures()
 }
 

@@ -56,10 +56,7 @@ func (c *Cluster) purgeAndConfirm(ctx context.Context, interrupt lifetime.Flag) 
 	if err != nil {
 		return err
 	}
-	if err := c.cfg.Forget(ctx); err != nil {
-		return err
-	}
-	if err := c.Consensus.Purge(ctx); err != nil || pending == 0 {
+	if err := c.purge(ctx); err != nil || pending == 0 {
 		return err
 	}
 
@@ -122,12 +119,15 @@ func (c *Cluster) purgeStaleLog() {
 	}
 }
 
-// purgeErased purges the log after each erasure, retrying on failure. Erasures from before startup
-// are handled by finishErasures.
+// purgeErased purges the log after each redaction or erasure, retrying on failure. Erasures from
+// before startup are handled by finishErasures.
 func (c *Cluster) purgeErased() {
 	ctx := c.life.Context()
 	if !c.cfg.Learning && !lifetime.Wait(ctx, c.Ready()) {
 		return
+	}
+	if c.missedPurge(ctx) {
+		c.erased.Set()
 	}
 
 	for lifetime.Wait(ctx, c.erased) && lifetime.Sleep(ctx, cmp.Or(c.cfg.purgeDelay, purgeDelay)) {

@@ -80,6 +80,10 @@ func referencedFiles(src desk.ReadTx) (all []blob.Hash, problems []string, err e
 // the raw files, it searches the records, which may span database pages, and the decrypted log
 // entries.
 func (c *Cluster) FindOnDisk(ctx context.Context, word string) (locations []string, err error) {
+	if err := c.store.Flush(); err != nil { // so that the files match the records
+		return nil, err
+	}
+
 	found := map[string]bool{}
 	add := func(location string) {
 		if !found[location] {

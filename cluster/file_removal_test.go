@@ -223,13 +223,10 @@ func TestFilesAfterAStart(t *testing.T) {
 	k.waitFileCopies("it has it no more", gone.Hash, 0)
 	k.waitFileCopies("it got what it lacked", lacks.Hash, 3)
 
-	// It died between the commit and the removal.
+	// It died between the commit and the removal, while the file was still pinned.
 	k.kill(away)
 	disk = k.disk(away)
 	if _, err := disk.Put(t.Context(), random(1, 1000), 0); err != nil {
-		t.Fatal(err)
-	}
-	if err := disk.Unpin(gone.Hash); err != nil {
 		t.Fatal(err)
 	}
 

@@ -13,7 +13,10 @@ import (
 	"sync"
 	"testing"
 
+	"refdesk/cluster/consensus"
+	"refdesk/cluster/desk"
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cluster/store"
 )
 
 // processEnv makes this test's program a desk of one node that writes and says what was
@@ -45,39 +48,78 @@ func process(dir string) {
 	wg.Wait()
 }
 
+// killWhileWriting runs process in dir, and kills it after a number of acknowledgements. It returns the
+// settings that were acknowledged.
+func killWhileWriting(t *testing.T, dir string, after int) (acked []string) {
+	t.Helper()
+	cmd := testenv.Command(os.Args[0])
+	cmd.Env = append(os.Environ(), processEnv+"="+dir)
+	var complaints strings.Builder
+	cmd.Stderr = &complaints
+	out, err := cmd.StdoutPipe()
+	if err == nil {
+		err = cmd.Start()
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	for lines := bufio.NewScanner(out); lines.Scan(); {
+		acked = append(acked, lines.Text())
+		if len(acked) == after {
+			if err := cmd.Process.Kill(); err != nil {
+				t.Fatal(err)
+			}
+		}
+	}
+
+	_ = cmd.Wait() // killed
+	if complaints.Len() > 0 {
+		t.Fatal(complaints.String())
+	}
+	return acked
+}
+
+// A killed process leaves acknowledged commands in the log alone. The next one has them as soon as it is
+// open, even before an election. Like TestKilledProcess, this runs alone.
+func TestKilledProcessLosesNoCommit(t *testing.T) {
+	d := newDesk(t, 1, nil)
+	dir := filepath.Join(d.dir, "n0")
+	seedDatabase(t, dir)
+
+	var acked []string
+	missing := func(src desk.ReadTx) (n int) {
+		for _, name := range acked {
+			if _, ok := src.Get("setting", name); !ok {
+				n++
+			}
+		}
+		return n
+	}
+
+	d.waitUntil("a kill leaves the database behind the log", func() (behind bool) {
+		acked = append(acked, killWhileWriting(t, dir, 20)...)
+		d.must(store.Peek(filepath.Join(copyTree(t, dir), store.File), func(src desk.ReadTx) error {
+			behind = missing(src) > 0
+			return nil
+		}))
+		return behind
+	})
+
+	c := d.open("n0")
+	if n, err := consensus.Get(t.Context(), c.Consensus, missing); n > 0 || err != nil {
+		t.Errorf("%d of %d acknowledged commands are missing (%v)", n, len(acked), err)
+	}
+}
+
 // A node that is killed in the middle of writing has everything it acknowledged when it starts
 // again, once. It runs alone: while a program is being started, it holds the ports that other tests
 // close and open again.
 func TestKilledProcess(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "n0")
-	acked := map[string]bool{}
+	var acked []string
 	for round := range 4 {
-		cmd := testenv.Command(os.Args[0])
-		cmd.Env = append(os.Environ(), processEnv+"="+dir)
-		var complaints strings.Builder
-		cmd.Stderr = &complaints
-		out, err := cmd.StdoutPipe()
-		if err == nil {
-			err = cmd.Start()
-		}
-		if err != nil {
-			t.Fatal(err)
-		}
-
-		lines := bufio.NewScanner(out)
-		for said := 0; lines.Scan(); said++ {
-			acked[lines.Text()] = true
-			if said == 150+37*round {
-				if err := cmd.Process.Kill(); err != nil {
-					t.Fatal(err)
-				}
-			}
-		}
-
-		_ = cmd.Wait() // killed
-		if complaints.Len() > 0 {
-			t.Fatalf("round %d: %s", round, complaints.String())
-		}
+		acked = append(acked, killWhileWriting(t, dir, 151+37*round)...)
 	}
 
 	d := newDesk(t, 1, nil)
@@ -88,7 +130,7 @@ func TestKilledProcess(t *testing.T) {
 	d.open("n0")
 	d.waitReady()
 	got := d.countSettingChanges("n0")
-	for name := range acked {
+	for _, name := range acked {
 		if got[name] != 1 {
 			t.Errorf("%s was acknowledged and set %d times", name, got[name])
 		}

@@ -156,6 +156,53 @@ func erasedWordIsGone(t *testing.T, oneIsAway bool) {
 	d.assertVerifies(d.leader())
 }
 
+func TestPurgeResumesAfterRestart(t *testing.T) {
+	t.Parallel()
+	const word = "xylophonist"
+	for name, removal := range map[string]desk.Command{
+		"redaction": &desk.RedactTicket{Ticket: 1, Word: word},
+		"erasure":   &desk.Erase{Ticket: 1},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			d := startDesk(t, 1, func(c *Config) { c.purgeDelay = time.Hour })
+			id := d.leader()
+			d.do(id, reference())
+			d.do(id, desk.Request{Actor: d.nodes[id].Consensus.Self(), Command: &desk.AskQuestion{
+				ID: "1", Department: "reference", Question: "I am the " + word + ".", Name: "Ada", Email: "ada@patron.test",
+			}})
+			if d.nodes[id].missedPurge(t.Context()) {
+				t.Error("a restart would purge, although nothing was removed")
+			}
+			d.do(id, desk.Request{Actor: admin(), Command: removal})
+
+			isOnDisk := func() bool {
+				places, err := d.nodes[id].FindOnDisk(t.Context(), word)
+				if err != nil {
+					t.Fatal(err)
+				}
+				return len(places) > 0
+			}
+			if !isOnDisk() {
+				t.Fatal("the text was purged before the restart")
+			}
+
+			d.kill(id)
+			var forgot atomic.Bool
+			d.tune = func(c *Config) {
+				c.Forget = func(context.Context) error {
+					forgot.Store(true)
+					return nil
+				}
+			}
+			d.open(id)
+			d.waitReady()
+			d.waitUntil("the text is purged", func() bool { return forgot.Load() && !isOnDisk() })
+			d.waitUntil("another restart would not purge", func() bool { return !d.nodes[id].missedPurge(t.Context()) })
+		})
+	}
+}
+
 // What was refused never came into the records. It leaves the log all the same.
 func TestRejectedCommandsArePurgedFromLog(t *testing.T) {
 	t.Parallel()

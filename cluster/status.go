@@ -16,7 +16,7 @@ type Status struct {
 	Ready     bool   // the desk has a leader and knows that this node is up
 	Leader    string // id; "" if none is known
 	Term      uint64
-	Applied   uint64 // last log entry in the database
+	Applied   uint64 // last log entry applied
 	Last      uint64 // last log entry
 	Seq       uint64 // last event
 	Epoch     uint64

@@ -5,7 +5,8 @@
 //
 //	web, xmpp                protocols and pages
 //	notify                   event delivery
-//	console                  staff commands, and the text of responses and events
+//	console                  staff commands and their responses
+//	stafftext                the text of events, rings and introductions
 //	ops                      operations that several entry points share
 //	auth                     authentication
 //	format, wording, limit   file and stanza formats, shared English text, and rate limits

@@ -4,11 +4,11 @@ package search
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/search/analysis"
 	"refdesk/search/query"
 )
@@ -42,7 +42,7 @@ func addressTerms(text string, add func(start, end int, term string)) {
 }
 
 // bracketedAddress matches the address of a mailbox as email clients copy it: Name <address>.
-var bracketedAddress = regexp.MustCompile(`<(?:mailto:)?([^\s<>@]+@[^\s<>@]+)>`)
+var bracketedAddress = lazyregexp.New(`<(?:mailto:)?([^\s<>@]+@[^\s<>@]+)>`)
 
 // maxNameWords is the number of words before an address above which they are not just a name.
 const maxNameWords = 8
@@ -51,17 +51,17 @@ const maxNameWords = 8
 // given another name, or none, in other conversations.
 func withoutDisplayName(q query.Query) (_ query.Query, remarks []string) {
 	for i, f := range q.Filters {
-		if m := bracketedAddress.FindStringSubmatch(f.Value); m != nil && f.Key == query.Patron {
+		if m := bracketedAddress().FindStringSubmatch(f.Value); m != nil && f.Key == query.Patron {
 			q.Filters[i].Value = m[1]
 		}
 	}
 
-	at := slices.IndexFunc(q.Clauses, func(c query.Clause) bool { return !c.Not && bracketedAddress.MatchString(c.Text) })
+	at := slices.IndexFunc(q.Clauses, func(c query.Clause) bool { return !c.Not && bracketedAddress().MatchString(c.Text) })
 	if at < 0 || at+strings.Count(q.Clauses[at].Text, " ") > maxNameWords {
 		return q, nil
 	}
 
-	address := bracketedAddress.FindStringSubmatch(q.Clauses[at].Text)[1]
+	address := bracketedAddress().FindStringSubmatch(q.Clauses[at].Text)[1]
 	excluded := slices.DeleteFunc(slices.Clone(q.Clauses[:at]), func(c query.Clause) bool { return !c.Not })
 	q.Clauses = slices.Concat(excluded, []query.Clause{{Text: "<" + address + ">"}}, q.Clauses[at+1:])
 
@@ -78,7 +78,7 @@ func withoutDisplayName(q query.Query) (_ query.Query, remarks []string) {
 
 // addAddress requires the exact address if text has one in angle brackets, and reports whether it did.
 func (p *planner) addAddress(text string) (added bool) {
-	addressTerms(bracketedAddress.FindString(text), func(_, _ int, term string) {
+	addressTerms(bracketedAddress().FindString(text), func(_, _ int, term string) {
 		c := &concept{word: text, count: 1, required: true, terms: p.lookup(term, analysis.Latin, 1)}
 		p.plan.concepts = append(p.plan.concepts, c)
 		added = true

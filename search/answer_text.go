@@ -3,12 +3,12 @@
 package search
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/search/analysis"
 	"refdesk/search/faq"
 	"refdesk/search/meaning"
@@ -93,11 +93,11 @@ func (b *answerBuilder) answer(q similarQuestion) (desk.SuggestedAnswer, error) 
 
 var (
 	// salutation matches an opening greeting.
-	salutation = regexp.MustCompile(`^(?i:hi|hello|hey|dear|good (?:morning|afternoon|evening)|hola|estimad[oa]|buen[oa]s (?:días|dias|tardes|noches)|bonjour|bonsoir|ch[eè]re?)\b[^,.!:?\n]{0,60}(?:[,.!:]|$)`)
+	salutation = lazyregexp.New(`^(?i:hi|hello|hey|dear|good (?:morning|afternoon|evening)|hola|estimad[oa]|buen[oa]s (?:días|dias|tardes|noches)|bonjour|bonsoir|ch[eè]re?)\b[^,.!:?\n]{0,60}(?:[,.!:]|$)`)
 	// signOff matches the closing line or signature separator of an email.
-	signOff = regexp.MustCompile(`^(?i:(?:(?:with )?(?:kind|best|warm|many)[a-z ]*(?:regards|wishes)|regards|sincerely|yours|cheers|un saludo|saludos|atentamente|cordialement|bien à vous|sincères salutations)\b.{0,20}|--)$`)
+	signOff = lazyregexp.New(`^(?i:(?:(?:with )?(?:kind|best|warm|many)[a-z ]*(?:regards|wishes)|regards|sincerely|yours|cheers|un saludo|saludos|atentamente|cordialement|bien à vous|sincères salutations)\b.{0,20}|--)$`)
 	// holdingPhrase matches sentences such as "one moment" and "let me check".
-	holdingPhrase = regexp.MustCompile(`^(?i:(?:ok[,. ]+|sure[,. ]+|thanks[,. ]+)*(?:let me |give me |allow me |bear with|hold on|hang on|(?:just )?(?:one|a) (?:moment|second|sec|minute)|i(?:'|’)?ll (?:check|look|see|ask|find|have a)|i will (?:check|look|see|ask|find|have a)|i(?:'|’)?m (?:checking|looking|asking)|un moment|un instant|déjame|déjeme|permítame|voy a (?:ver|mirar|consultar|comprobar)|je (?:regarde|vérifie|cherche)|laissez-moi))`)
+	holdingPhrase = lazyregexp.New(`^(?i:(?:ok[,. ]+|sure[,. ]+|thanks[,. ]+)*(?:let me |give me |allow me |bear with|hold on|hang on|(?:just )?(?:one|a) (?:moment|second|sec|minute)|i(?:'|’)?ll (?:check|look|see|ask|find|have a)|i will (?:check|look|see|ask|find|have a)|i(?:'|’)?m (?:checking|looking|asking)|un moment|un instant|déjame|déjeme|permítame|voy a (?:ver|mirar|consultar|comprobar)|je (?:regarde|vérifie|cherche)|laissez-moi))`)
 )
 
 // reusableText strips a staff message of greetings, holding phrases, questions and sentences with
@@ -107,14 +107,14 @@ func (b *answerBuilder) reusableText(text string, m *masker) string {
 	text, keptContacts := m.replaceContacts(text) // before splitting, since URLs contain punctuation
 	for line := range strings.Lines(text) {
 		line = strings.TrimSpace(line)
-		if signOff.MatchString(strings.TrimRight(line, ",.! ")) {
+		if signOff().MatchString(strings.TrimRight(line, ",.! ")) {
 			break
 		}
 
-		line = strings.TrimSpace(salutation.ReplaceAllString(line, ""))
+		line = strings.TrimSpace(salutation().ReplaceAllString(line, ""))
 		var kept []string
 		for _, s := range splitSentences(line) {
-			if strings.HasSuffix(s, "?") || holdingPhrase.MatchString(s) || (!hasContact(s) && !hasContent(b.langs, s)) {
+			if strings.HasSuffix(s, "?") || holdingPhrase().MatchString(s) || (!hasContact(s) && !hasContent(b.langs, s)) {
 				continue
 			}
 			s = m.maskAnswer(s)
@@ -191,13 +191,13 @@ func nearDuplicates(a, b map[string]bool) bool {
 }
 
 // contactPattern matches a URL, an email address, or a number of four or more digits.
-var contactPattern = regexp.MustCompile(`https?://[^\s<>"]+|[^\s@<>"(),;:]+@[^\s@<>"(),;:]+|\+?\p{Nd}(?:[ ().\-/]{0,2}\p{Nd}){6,}|\p{Nd}{4,}`)
+var contactPattern = lazyregexp.New(`https?://[^\s<>"]+|[^\s@<>"(),;:]+@[^\s@<>"(),;:]+|\+?\p{Nd}(?:[ ().\-/]{0,2}\p{Nd}){6,}|\p{Nd}{4,}`)
 
 // contactSet holds URLs, email addresses and numbers, normalized with alphanumeric.
 type contactSet map[string]bool
 
 func (c contactSet) addFrom(text string) {
-	for _, s := range contactPattern.FindAllString(text, -1) {
+	for _, s := range contactPattern().FindAllString(text, -1) {
 		c[alphanumeric(s)] = true
 	}
 }
@@ -239,11 +239,11 @@ func (m *masker) maskQuestion(text string) string {
 			text = strings.Join(all[i:], " ")
 		}
 	}
-	return strings.TrimRight(danglingIntro.ReplaceAllString(desk.RemovePersonalData(text, m.names...), ""), " ,;")
+	return strings.TrimRight(danglingIntro().ReplaceAllString(desk.RemovePersonalData(text, m.names...), ""), " ,;")
 }
 
 // danglingIntro matches a trailing "I am" or similar, left over after a name was removed.
-var danglingIntro = regexp.MustCompile(`(?i:[,.;]?\s*\b(?:i am|i['’]m|it is|it['’]s|this is|soy|je suis))[,.]?$`)
+var danglingIntro = lazyregexp.New(`(?i:[,.;]?\s*\b(?:i am|i['’]m|it is|it['’]s|this is|soy|je suis))[,.]?$`)
 
 // Private-use characters that stand in for contact details while a text is split into sentences.
 const (
@@ -262,7 +262,7 @@ func (m *masker) replaceContacts(text string) (hidden string, keptContacts []str
 		return r
 	}, text)
 
-	hidden = contactPattern.ReplaceAllStringFunc(text, func(s string) string {
+	hidden = contactPattern().ReplaceAllStringFunc(text, func(s string) string {
 		trimmed := strings.TrimRight(s, ".,;:!?)")
 		placeholder := firstKept + rune(len(keptContacts))
 		safeURL := strings.HasPrefix(trimmed, "http") && !m.identifiesPatron(trimmed)
@@ -286,11 +286,11 @@ func (m *masker) maskAnswer(text string) string {
 	if strings.ContainsRune(text, removedContact) || alphanumeric(desk.RemovePersonalData(text)) != alphanumeric(text) {
 		return ""
 	}
-	return doubledPunctuation.ReplaceAllString(desk.RemovePersonalData(text, m.names...), "$1")
+	return doubledPunctuation().ReplaceAllString(desk.RemovePersonalData(text, m.names...), "$1")
 }
 
 // doubledPunctuation matches the punctuation left on both sides of a removed name.
-var doubledPunctuation = regexp.MustCompile(`,(?:\s*([,.;!]))+`)
+var doubledPunctuation = lazyregexp.New(`,(?:\s*([,.;!]))+`)
 
 // identifiesPatron reports whether a URL contains an email address, the patron's name, or contact
 // details that the patron gave.

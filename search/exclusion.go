@@ -4,11 +4,11 @@ package search
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/search/query"
 )
 
@@ -31,7 +31,7 @@ func exclusionRemarks(q query.Query) []string {
 }
 
 // negation matches a quoted phrase, or else captures the text before a minus or NOT, and its operand.
-var negation = regexp.MustCompile(`"[^"]*"|(^|[\s(])(?:-+|NOT\b\s*)("[^"]*"|\([^()]*\)|[^\s()"]+(?:"[^"]*")?)`)
+var negation = lazyregexp.New(`"[^"]*"|(^|[\s(])(?:-+|NOT\b\s*)("[^"]*"|\([^()]*\)|[^\s()"]+(?:"[^"]*")?)`)
 
 // withoutExclusions returns text without its excluded words, or "" if q, its parsed form, has none. A
 // number only loses its minus, since it is probably an error code. The rest stays as it was typed.
@@ -42,8 +42,8 @@ func withoutExclusions(q query.Query, text string) string {
 
 	onlyExclusions := len(q.AnyOf) == 0 && !slices.ContainsFunc(q.Clauses, func(c query.Clause) bool { return !c.Not })
 	text = strings.NewReplacer("“", `"`, "”", `"`).Replace(text)
-	rewritten := negation.ReplaceAllStringFunc(text, func(match string) string {
-		m := negation.FindStringSubmatch(match)
+	rewritten := negation().ReplaceAllStringFunc(text, func(match string) string {
+		m := negation().FindStringSubmatch(match)
 		operand, _ := query.Parse(m[2]).WithCorrectedFilters()
 		switch {
 		case len(operand.Clauses)+len(operand.AnyOf) == 0: // a phrase that is not negated, or a filter

@@ -39,6 +39,10 @@ type Indexer struct {
 	hasFAQs   atomic.Bool           // the FAQs were loaded
 	failure   atomic.Pointer[error] // why the last update failed; nil if it succeeded
 
+	// removed is the cursor up to which all removals are indexed. Unlike the index's checkpoint, it
+	// does not wait for open chats.
+	removed atomic.Pointer[desk.Cursor]
+
 	files        Files // nil disables indexing of file contents
 	extract      Extractor
 	filesPending lifetime.Flag // wakes extractLoop
@@ -86,40 +90,48 @@ func (f *Indexer) Err() error {
 
 // CatchUp blocks until all events so far are indexed, or ctx is done.
 func (f *Indexer) CatchUp(ctx context.Context) {
-	f.waitFor(ctx, func(fill *fillState) bool { return fill == nil })
+	_ = f.waitFor(ctx, func(at desk.Cursor) bool { return f.index.Applied() >= at.Seq && f.fill.Load() == nil })
 }
 
 // catchUpEvents is like CatchUp, but waits only for the first batch of a fill.
 func (f *Indexer) catchUpEvents(ctx context.Context) {
-	f.waitFor(ctx, func(fill *fillState) bool { return fill == nil || len(fill.remaining) < fill.total })
+	_ = f.waitFor(ctx, func(at desk.Cursor) bool {
+		fill := f.fill.Load()
+		return f.index.Applied() >= at.Seq && (fill == nil || len(fill.remaining) < fill.total)
+	})
 }
 
-// waitFor blocks until the events so far are applied and filled returns true, or ctx is done.
-func (f *Indexer) waitFor(ctx context.Context, filled func(*fillState) bool) {
-	at, err := f.cursor(ctx)
-	for err == nil {
-		moved := f.updated.Next()
-		if f.index.Applied() >= at.Seq && filled(f.fill.Load()) {
-			return
-		}
-		f.flushNow.Set()
-		if !lifetime.Wait(ctx, moved) {
-			return
-		}
-	}
-}
-
-// PurgeDeleted catches up, then purges everything deleted so far from the index files and the stemmers'
-// caches. It rewrites the affected shards, which is too expensive to do on every change.
-func (f *Indexer) PurgeDeleted(ctx context.Context) error {
+// waitFor skips the batching delays until reached returns true for the desk's current cursor, or ctx
+// is done.
+func (f *Indexer) waitFor(ctx context.Context, reached func(at desk.Cursor) bool) error {
 	at, err := f.cursor(ctx)
 	if err != nil {
 		return err
 	}
 
-	f.catchUpEvents(ctx)
-	if f.index.Applied() < at.Seq {
-		return errors.Join(errors.New("failed to purge erased data from the search index"), ctx.Err())
+	for {
+		moved := f.updated.Next()
+		if reached(at) {
+			return nil
+		}
+		f.flushNow.Set()
+		if !lifetime.Wait(ctx, moved) {
+			return ctx.Err()
+		}
+	}
+}
+
+// hasRemoved reports whether all removals up to a cursor are indexed.
+func (f *Indexer) hasRemoved(at desk.Cursor) bool {
+	removed := f.removed.Load()
+	return f.index.Applied() >= at.Seq || (removed != nil && removed.Epoch == at.Epoch && removed.Seq >= at.Seq)
+}
+
+// PurgeDeleted waits until queued removals have reached the index, then purges deleted text from its files and the
+// stemmers' caches. It rewrites the affected shards, which is too expensive to do on every change.
+func (f *Indexer) PurgeDeleted(ctx context.Context) error {
+	if err := f.waitFor(ctx, f.hasRemoved); err != nil {
+		return fmt.Errorf("failed to purge erased data from the search index: %w", err)
 	}
 
 	for _, l := range slices.Concat(f.index.langs, f.faqs.languages) {
@@ -241,17 +253,24 @@ func (f *Indexer) follow(ctx context.Context, from desk.Cursor) error {
 		if err != nil {
 			return err
 		}
+
+		now := time.Now()
 		if more {
 			f.behind.Store(true)
+			q.othersDue = now
 		}
 
-		due := q.take(time.Now(), flush || more || replaying)
+		due := q.take(now, flush)
 		if err := f.indexEvents(ctx, due, q.checkpoint(), replaying); err != nil {
 			return err
 		}
+		if len(q.others) == 0 {
+			f.removed.Store(new(q.cursor))
+		}
 
+		flush = flush && more
 		replaying = replaying && more
-		if more {
+		if more || q.chatsDue(now) {
 			f.updated.Broadcast()
 			continue
 		}

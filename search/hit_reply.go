@@ -64,7 +64,7 @@ func (f *Searcher) addReply(r desk.Reader, found *desk.SearchHit, h Hit, fromSta
 		size = sharedReplySize
 	}
 
-	most := -1
+	most := 0
 	for _, reply := range replies {
 		line := reply.findMessage(desk.FromStaff, size)
 		if i := slices.IndexFunc(h.Messages, func(l Hit) bool { return l.ID == reply.id }); i >= 0 && !fromStart {
@@ -152,8 +152,8 @@ func nextReplies(langs []*analysis.Language, following []message) (replies []sta
 func substance(langs []*analysis.Language, text string) int {
 	var statements []string
 	for line := range strings.Lines(text) {
-		for _, s := range splitSentences(salutation.ReplaceAllString(strings.TrimSpace(line), "")) {
-			if !strings.HasSuffix(s, "?") && !holdingPhrase.MatchString(s) {
+		for _, s := range splitSentences(salutation().ReplaceAllString(strings.TrimSpace(line), "")) {
+			if !strings.HasSuffix(s, "?") && !holdingPhrase().MatchString(s) {
 				statements = append(statements, s)
 			}
 		}

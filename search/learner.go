@@ -6,13 +6,13 @@ import (
 	"context"
 	"errors"
 	"log/slog"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 	"unicode"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/cluster/lib/lifetime"
 )
 
@@ -184,7 +184,7 @@ func (l *Learner) ticketSuggestion(r desk.Reader, e desk.Event) (*desk.ProposePh
 }
 
 // faqURLPattern matches the URL of an FAQ's page.
-var faqURLPattern = regexp.MustCompile(`/faq/([a-z0-9._-]*[a-z0-9_-])`)
+var faqURLPattern = lazyregexp.New(`/faq/([a-z0-9._-]*[a-z0-9_-])`)
 
 // matchFAQ returns the slug of the FAQ whose answer or URL occurs in text, or "".
 func (l *Learner) matchFAQ(text string) (slug string) {
@@ -198,7 +198,7 @@ func (l *Learner) matchFAQ(text string) (slug string) {
 		}
 	}
 
-	if m := faqURLPattern.FindStringSubmatch(text); m != nil && l.cached.entries[m[1]] != nil {
+	if m := faqURLPattern().FindStringSubmatch(text); m != nil && l.cached.entries[m[1]] != nil {
 		return m[1]
 	}
 

@@ -25,8 +25,8 @@ type matches struct {
 func (c *concept) docs(i int) *roaring.Bitmap {
 	var sets []*roaring.Bitmap
 	for _, t := range c.allTerms() {
-		if l := t.postings[i]; l != nil {
-			sets = append(sets, bitmapOf(l))
+		if t.tag != nil || t.postings[i] != nil {
+			sets = append(sets, t.docs(i))
 		}
 	}
 

@@ -3,10 +3,10 @@
 package search
 
 import (
-	"regexp"
 	"strings"
 	"unicode"
 
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/search/analysis"
 )
 
@@ -55,10 +55,10 @@ func indexedNumbers(text string) []analysis.Number {
 }
 
 // spacedPhoneFilter matches a patron: filter whose number has spaces or parentheses, but no quotes.
-var spacedPhoneFilter = regexp.MustCompile(
+var spacedPhoneFilter = lazyregexp.New(
 	`(?i)\b(patron:)((?:\+?\d{1,5} |(?:\+\d{1,3} ?)?\(\d{2,5}\) ?)\d+(?:[ .-]\d+)*)([ )]|$)`)
 
 // quotePhoneFilters makes patron:(202) 555-0143 one filter.
 func quotePhoneFilters(text string) string {
-	return spacedPhoneFilter.ReplaceAllString(text, `$1"$2"$3`)
+	return spacedPhoneFilter().ReplaceAllString(text, `$1"$2"$3`)
 }

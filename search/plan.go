@@ -9,6 +9,7 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/RoaringBitmap/roaring/v2"
 	segment "github.com/blevesearch/scorch_segment_api/v2"
 
 	"refdesk/search/analysis"
@@ -68,6 +69,15 @@ type term struct {
 	df       uint64
 	idf      float64
 	postings []segment.PostingsList // by segment
+	tag      *renamedTag            // if set, its documents stand in for the postings
+}
+
+// docs returns the documents of segment i that contain t. The caller must not modify them.
+func (t *term) docs(i int) *roaring.Bitmap {
+	if t.tag != nil {
+		return t.tag.docs[i]
+	}
+	return bitmapOf(t.postings[i])
 }
 
 // phrase is a sequence of words that must be adjacent.
@@ -95,7 +105,7 @@ type planner struct {
 	truncated []string // see Result.Truncated
 }
 
-// lookup finds a term in the fields of its script.
+// lookup finds a term in the fields of its script, and in the new names of tags.
 func (p *planner) lookup(text string, s analysis.Script, weight float64) (out []*term) {
 	for name := range fieldNames {
 		f := fieldOf(name, s)
@@ -122,6 +132,7 @@ func (p *planner) lookup(text string, s analysis.Script, weight float64) (out []
 		}
 	}
 
+	out = append(out, p.snap.lookupInRenamedTags(text, s, weight)...)
 	if len(out) > 0 {
 		p.setIDF(out)
 	}

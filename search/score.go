@@ -32,6 +32,15 @@ func (s *scratch) grow(n uint64) {
 	}
 }
 
+// add adds the score of one of a concept's terms to a document.
+func (s *scratch) add(doc uint32, score float64, conceptNum uint8) {
+	s.score[doc] += float32(score)
+	if s.lastConcept[doc] != conceptNum {
+		s.lastConcept[doc] = conceptNum
+		s.matched[doc]++
+	}
+}
+
 // maxConcepts limits the concepts per query. It must fit in scratch.lastConcept.
 const maxConcepts = 64
 
@@ -109,7 +118,7 @@ func (sn *snapshot) scoreForms(
 
 	rest := roaring.AndNot(cmp.Or(set, m.set), (&concept{terms: c.terms}).docs(m.index))
 	for _, t := range c.forms {
-		if docs := bitmapOf(t.postings[m.index]); rest.Intersects(docs) {
+		if docs := t.docs(m.index); rest.Intersects(docs) {
 			sn.scoreTerm(m, t, count, rest, conceptNum, mem)
 			rest.AndNot(docs)
 		}
@@ -121,6 +130,13 @@ func (sn *snapshot) scoreForms(
 func (sn *snapshot) scoreTerm(
 	m *matches, t *term, count float64, set *roaring.Bitmap, conceptNum uint8, mem *scratch,
 ) {
+	if t.tag != nil { // BM25 of one occurrence in a text of average length
+		for doc := range roaring.Values(roaring.And(t.docs(m.index), cmp.Or(set, m.set))) {
+			mem.add(doc, t.weight*t.idf*count, conceptNum)
+		}
+		return
+	}
+
 	list := t.postings[m.index]
 	if list == nil {
 		return
@@ -162,10 +178,6 @@ func (sn *snapshot) scoreTerm(
 			length = float64(lengths[doc])
 		}
 
-		mem.score[doc] += float32(weight * tf / (tf + k1*(1-lengthNorm) + perWord*length))
-		if mem.lastConcept[doc] != conceptNum {
-			mem.lastConcept[doc] = conceptNum
-			mem.matched[doc]++
-		}
+		mem.add(uint32(doc), weight*tf/(tf+k1*(1-lengthNorm)+perWord*length), conceptNum)
 	}
 }

@@ -62,6 +62,8 @@ type searcher struct {
 func (s *searcher) run(q query.Query) (res Result) {
 	if s.opts.messagesOnly {
 		s.snap.ignoreDetails()
+	} else {
+		s.addRenamedTags()
 	}
 
 	p := s.index.plan(s.snap, q, !s.opts.Related)
@@ -278,7 +280,7 @@ func (s *searcher) hit(f scoredDoc) Hit {
 		Role:    d.author.role,
 		By:      d.author.account,
 		Name:    d.author.name,
-		Details: matchingDetails(a, s.plan.highlights, d.details),
+		Details: matchingDetails(a, s.plan.highlights, sg.withRenamedTags(f.doc, d.details)),
 	}
 
 	if f.time != 0 {

@@ -226,6 +226,7 @@ func TestHitShowsReply(t *testing.T) {
 		"ana: Hello Ida, one moment please.", "ana: Which one do you mean?", "the big one", "ana: It renews by itself.",
 		"And where is the microfilm?", "ana: In the cellar, behind the green door next to the lift.", "Thanks!", "ana: You're welcome. Bye!")
 	td.converse(&desk.OpenChat{ID: "2", Question: "Is there a piano?"})
+	td.converse(&desk.OpenChat{ID: "3", Question: "Is there a harp?"}, "ana: Hello, one moment please.", "ana: Which size do you need?")
 
 	root := td.openTicket("tom@example.org", "Do you sell stamps?")
 	part := td.openTicket("tom@example.org", "Where is the globe?")
@@ -240,6 +241,7 @@ func TestHitShowsReply(t *testing.T) {
 		"globe":        "In the map room.",
 		"cellar":       "",
 		"piano":        "",
+		"harp":         "",
 	} {
 		got := ""
 		if reply := td.page(text).Hits[0].Reply; reply != nil {

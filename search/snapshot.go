@@ -22,6 +22,8 @@ type snapshot struct {
 	stats    [nFields]fieldStat
 	docCount int64 // highest document count of any field; the N in IDF
 	err      error
+
+	renamedTags []*renamedTag // for Index.Search; see addRenamedTags
 }
 
 // segmentReader reads one segment of a snapshot and caches its dictionaries.

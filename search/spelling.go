@@ -144,6 +144,7 @@ func (p *planner) expandPrefix(c *concept, t analysis.Token) {
 	for name := range fieldNames {
 		p.snap.countCompletions(fieldName(fieldOf(name, t.Script)), t.Word, counts, maxPrefixCandidates)
 	}
+	p.snap.countRenamedTagCompletions(t.Word, counts)
 
 	delete(counts, t.Term)
 	all := slices.SortedFunc(maps.Keys(counts), func(a, b string) int {

@@ -83,7 +83,7 @@ func (s *searcher) storedTokens(sg *segmentReader, doc uint32) (texts [][]analys
 	d := sg.stored(doc)
 	values := append([]string{d.title, d.text}, d.people...)
 	if !s.opts.messagesOnly {
-		values = append(values, detailTexts(d.details)...)
+		values = append(values, detailTexts(sg.withRenamedTags(doc, d.details))...)
 	}
 	if whole := analysis.Dehyphenate(d.text); whole != d.text {
 		values = append(values, whole)

@@ -6,11 +6,11 @@ import (
 	"cmp"
 	"strings"
 
-	"refdesk/bridge/mail"
+	"refdesk/bridge/mail/mimeparse"
 )
 
 // mailboxKey is equal for all spellings of an address: quoted or not, in Unicode or in punycode.
-func mailboxKey(addr string) string { return strings.ToLower(mail.WireAddress(addr)) }
+func mailboxKey(addr string) string { return strings.ToLower(mimeparse.WireAddress(addr)) }
 
 func sameMailbox(a, b string) bool { return a != "" && mailboxKey(a) == mailboxKey(b) }
 
@@ -27,7 +27,7 @@ func (x *ingest) normaliseAddresses(participants []string) {
 		if spelled, ok := known[mailboxKey(addr)]; ok && !strings.EqualFold(spelled, addr) {
 			return spelled
 		}
-		return mail.StoredAddress(addr)
+		return mimeparse.StoredAddress(addr)
 	}
 
 	x.From = normalise(x.From)

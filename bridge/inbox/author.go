@@ -5,28 +5,29 @@ package inbox
 import (
 	"cmp"
 	"context"
-	"regexp"
 	"slices"
 	"strings"
 
 	"refdesk/bridge/mail"
+	"refdesk/bridge/mail/mimeparse"
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // automatedSender matches addresses that websites typically send from.
-var automatedSender = regexp.MustCompile(`(?i)^(no[-_.]?reply|do[-_.]?not[-_.]?reply|web(site|master|server|form|mailer)?|www([-_]?data)?|wordpress|drupal|joomla|typo3|cms|apache|nginx|httpd?|php|forms?|formular(e|io)?|` +
+var automatedSender = lazyregexp.New(`(?i)^(no[-_.]?reply|do[-_.]?not[-_.]?reply|web(site|master|server|form|mailer)?|www([-_]?data)?|wordpress|drupal|joomla|typo3|cms|apache|nginx|httpd?|php|forms?|formular(e|io)?|` +
 	`formulaire|(contact|kontakt|contacto)([-_.]?forms?|formular|[-_.]?us)?|mailer|notifications?|system|server|site|portal|online|automail(er)?|robot)([-_.+]?\d*)@`)
 
 // scriptMailer matches the X-Mailer values of web frameworks and form plugins.
-var scriptMailer = regexp.MustCompile(`(?i)phpmailer|wordpress|drupal|joomla|typo3|contact form|wpforms|gravity|swift|symfony|laravel|formmail`)
+var scriptMailer = lazyregexp.New(`(?i)phpmailer|wordpress|drupal|joomla|typo3|contact form|wpforms|gravity|swift|symfony|laravel|formmail`)
 
 // formSender matches the names and addresses of web form services.
-var formSender = regexp.MustCompile(`(?i)(^|[^a-z])((web|contact|kontakt|jot|type|cognito|wp)?forms?|submissions?)([^a-z]|$)|` +
+var formSender = lazyregexp.New(`(?i)(^|[^a-z])((web|contact|kontakt|jot|type|cognito|wp)?forms?|submissions?)([^a-z]|$)|` +
 	`formul(ar|aire)|form(spree|submit|stack|assembly|responses?)|wufoo`)
 
 // authorInfo identifies the person who wrote a message.
 type authorInfo struct {
-	mail.Address
+	mimeparse.Address
 	relayed bool // a form or list sent it on their behalf
 	human   bool // written by a person, despite headers that suggest automation
 	shared  bool // the author is unknown, and Address is the form's or list's
@@ -44,11 +45,11 @@ func (ib *Inbox) authorOf(ctx context.Context, m *mail.Message, v mail.Verdict, 
 	}
 
 	isList := listMatcher(m)
-	person := func(a mail.Address) bool {
+	person := func(a mimeparse.Address) bool {
 		return strings.Contains(a.Addr, "@") && !from.Same(a.Addr) &&
 			!ib.isOwn(a.Addr, own) && !desk.IsNoReplyAddress(a.Addr) && !isList(a)
 	}
-	add := func(kind desk.AddressKind, a mail.Address) {
+	add := func(kind desk.AddressKind, a mimeparse.Address) {
 		w.others = append(w.others, desk.OtherAddress{Kind: kind, Email: a.Addr, Name: a.Name})
 	}
 
@@ -63,7 +64,7 @@ func (ib *Inbox) authorOf(ctx context.Context, m *mail.Message, v mail.Verdict, 
 		replyTo = posters(m)
 	}
 
-	named := mail.Address{}
+	named := mimeparse.Address{}
 	kind := desk.AddressReplyTo
 	if i := slices.IndexFunc(replyTo, person); i >= 0 {
 		named = replyTo[i]
@@ -76,14 +77,14 @@ func (ib *Inbox) authorOf(ctx context.Context, m *mail.Message, v mail.Verdict, 
 	}
 
 	siteForm := automated && (ownSite || hasFields)
-	formService := formSender.MatchString(from.String()) && (hasFields || named.Addr != "" || automated)
+	formService := formSender().MatchString(from.String()) && (hasFields || named.Addr != "" || automated)
 	replyToInFields := hasFields && kind == desk.AddressReplyTo && named.Same(typed.Addr)
 	form := !group && (siteForm || formService || replyToInFields)
 	switch list := groupOf(m); {
 	case group:
-		add(desk.AddressGroup, mail.Address{Addr: from.Addr})
+		add(desk.AddressGroup, mimeparse.Address{Addr: from.Addr})
 	case form:
-		add(desk.AddressForm, mail.Address{Addr: from.Addr})
+		add(desk.AddressForm, mimeparse.Address{Addr: from.Addr})
 	case list.Addr != "" && !ib.isOwn(list.Addr, own):
 		add(desk.AddressGroup, list)
 	}
@@ -97,7 +98,7 @@ func (ib *Inbox) authorOf(ctx context.Context, m *mail.Message, v mail.Verdict, 
 	switch original := ib.forwardedAuthor(ctx, m, person); {
 	case unambiguous && allowed && relayed:
 		if !group && !form {
-			add(desk.AddressForm, mail.Address{Addr: from.Addr})
+			add(desk.AddressForm, mimeparse.Address{Addr: from.Addr})
 		}
 		w.Address = named
 		w.relayed = true
@@ -117,8 +118,8 @@ func (ib *Inbox) sentByWebsite(m *mail.Message, own mail.OwnIdentity) bool {
 	from := m.FromAddress().Addr
 	toSelf := ib.isOwn(from, own) && len(ib.otherRecipients(m, own)) == 0
 	byScript := m.Header.Has("X-PHP-Originating-Script") || m.Header.Has("X-PHP-Script") ||
-		scriptMailer.MatchString(m.Header.Raw("X-Mailer"))
-	return automatedSender.MatchString(from) || desk.IsNoReplyAddress(from) || toSelf || byScript
+		scriptMailer().MatchString(m.Header.Raw("X-Mailer"))
+	return automatedSender().MatchString(from) || desk.IsNoReplyAddress(from) || toSelf || byScript
 }
 
 // postedByPerson reports whether a list message was written by a person, as opposed to a list
@@ -138,27 +139,27 @@ func (ib *Inbox) postedByPerson(m *mail.Message, own mail.OwnIdentity) bool {
 		author = all[0]
 	}
 
-	return !automatedSender.MatchString(author.Addr) && !desk.IsNoReplyAddress(author.Addr) && !ib.isOwn(author.Addr, own)
+	return !automatedSender().MatchString(author.Addr) && !desk.IsNoReplyAddress(author.Addr) && !ib.isOwn(author.Addr, own)
 }
 
-func domainOf(a mail.Address) string { return a.Addr[strings.LastIndex(a.Addr, "@")+1:] }
+func domainOf(a mimeparse.Address) string { return a.Addr[strings.LastIndex(a.Addr, "@")+1:] }
 
 // srsAddress matches a sender rewritten by a forwarder (SRS), such as
 // SRS0=hash=time=patron.example=mara@forwarder.
-var srsAddress = regexp.MustCompile(`(?i)^(?:[^@=]*\+)?SRS[01]?[=+-].*=([^=@]+)=([^=@]+)@`)
+var srsAddress = lazyregexp.New(`(?i)^(?:[^@=]*\+)?SRS[01]?[=+-].*=([^=@]+)=([^=@]+)@`)
 
 // returnPath returns the envelope sender from Return-Path. An SRS address is decoded only if it
 // matches from, because its content cannot be verified.
-func returnPath(m *mail.Message, from mail.Address) string {
+func returnPath(m *mail.Message, from mimeparse.Address) string {
 	path := strings.Trim(m.Header.Raw("Return-Path"), "<> \t")
-	if p := srsAddress.FindStringSubmatch(path); p != nil && from.Same(p[2]+"@"+p[1]) {
+	if p := srsAddress().FindStringSubmatch(path); p != nil && from.Same(p[2]+"@"+p[1]) {
 		return from.Addr
 	}
 	return path
 }
 
 // batvPrefix matches the BATV tag that some servers add to the envelope sender.
-var batvPrefix = regexp.MustCompile(`(?i)^(prvs|btv1)=[^=@]{1,40}=`)
+var batvPrefix = lazyregexp.New(`(?i)^(prvs|btv1)=[^=@]{1,40}=`)
 
 // stripBATV removes a BATV tag from addr.
-func stripBATV(addr string) string { return batvPrefix.ReplaceAllString(addr, "") }
+func stripBATV(addr string) string { return batvPrefix().ReplaceAllString(addr, "") }

@@ -8,12 +8,13 @@ import (
 	"strings"
 
 	"refdesk/bridge/mail"
+	"refdesk/bridge/mail/mimeparse"
 	"refdesk/cluster/desk"
 )
 
 // forwardedAuthor returns the author of the question that m forwards. If staff forward a staff member's
 // email, that is the first author quoted below it who is eligible and not staff, if there is one.
-func (ib *Inbox) forwardedAuthor(ctx context.Context, m *mail.Message, eligible func(mail.Address) bool) mail.Address {
+func (ib *Inbox) forwardedAuthor(ctx context.Context, m *mail.Message, eligible func(mimeparse.Address) bool) mimeparse.Address {
 	original := m.ForwardedFrom()
 	if original.Addr == "" && !m.IsForward() {
 		return original
@@ -25,7 +26,7 @@ func (ib *Inbox) forwardedAuthor(ctx context.Context, m *mail.Message, eligible 
 	}
 
 	authors := m.QuotedAuthors()
-	i := slices.IndexFunc(authors, func(a mail.Address) bool { return strings.EqualFold(a.Addr, original.Addr) })
+	i := slices.IndexFunc(authors, func(a mimeparse.Address) bool { return strings.EqualFold(a.Addr, original.Addr) })
 	if i < 0 {
 		return original
 	}

@@ -6,8 +6,9 @@ import (
 	"bufio"
 	"bytes"
 	"io"
-	"regexp"
 	"slices"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // crlfReader normalises line endings to CRLF in a message received with BDAT (RFC 3030), where a
@@ -26,8 +27,8 @@ func newCRLFReader(r io.Reader) *crlfReader {
 }
 
 var (
-	binaryPart   = regexp.MustCompile(`(?i)^content-transfer-encoding:\s*binary\b`)
-	boundaryName = regexp.MustCompile(`(?i)\bboundary\s*=\s*(?:"([^"\r\n]{1,200})"|([^\s;"]{1,200}))`)
+	binaryPart   = lazyregexp.New(`(?i)^content-transfer-encoding:\s*binary\b`)
+	boundaryName = lazyregexp.New(`(?i)\bboundary\s*=\s*(?:"([^"\r\n]{1,200})"|([^\s;"]{1,200}))`)
 )
 
 // maxBoundaries limits the multipart boundaries that are tracked.
@@ -84,8 +85,8 @@ func (c *crlfReader) track(text []byte) {
 		return
 	}
 
-	c.binaryNext = c.binaryNext || binaryPart.Match(text)
-	if m := boundaryName.FindSubmatch(text); m != nil && len(c.boundaries) < maxBoundaries {
+	c.binaryNext = c.binaryNext || binaryPart().Match(text)
+	if m := boundaryName().FindSubmatch(text); m != nil && len(c.boundaries) < maxBoundaries {
 		c.boundaries = append(c.boundaries, bytes.Clone(append(m[1], m[2]...)))
 	}
 }

@@ -3,30 +3,31 @@
 package inbox
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"refdesk/bridge/mail"
+	"refdesk/bridge/mail/mimeparse"
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // listPost finds the address in a List-Post field (RFC 2369).
-var listPost = regexp.MustCompile(`(?i)mailto:([^\s<>?,]+@[^\s<>?,]+)`)
+var listPost = lazyregexp.New(`(?i)mailto:([^\s<>?,]+@[^\s<>?,]+)`)
 
 // groupOf returns the posting address of the discussion list that delivered m. It is empty for
 // other email, including newsletters.
-func groupOf(m *mail.Message) mail.Address {
+func groupOf(m *mail.Message) mimeparse.Address {
 	from := m.FromAddress()
 	post := m.Header.Raw("List-Post")
 	id := strings.ToLower(m.Header.Raw("List-Id"))
 	if _, via := nameVia(from); via && (id != "" || m.Header.Has("X-Original-From")) {
-		return mail.Address{Addr: from.Addr}
+		return mimeparse.Address{Addr: from.Addr}
 	}
-	if found := listPost.FindStringSubmatch(post); found != nil {
-		return mail.Address{Addr: strings.ToLower(found[1])}
+	if found := listPost().FindStringSubmatch(post); found != nil {
+		return mimeparse.Address{Addr: strings.ToLower(found[1])}
 	}
 	if post != "" || id == "" || !strings.EqualFold(strings.TrimSpace(m.Header.Raw("Precedence")), "list") {
-		return mail.Address{}
+		return mimeparse.Address{}
 	}
 
 	const maxCandidates = 100
@@ -34,27 +35,27 @@ func groupOf(m *mail.Message) mail.Address {
 	for _, a := range candidates[:min(len(candidates), maxCandidates)] {
 		named := strings.Contains(id, "<"+strings.ToLower(strings.Replace(a.Addr, "@", ".", 1))+">")
 		if !from.Same(a.Addr) && (named || (hasAddress(m.ReplyTo, a) && hasAddress(m.To, a))) {
-			return mail.Address{Addr: a.Addr}
+			return mimeparse.Address{Addr: a.Addr}
 		}
 	}
-	return mail.Address{}
+	return mimeparse.Address{}
 }
 
 // listMatcher returns a function that reports whether an address belongs to the list that delivered
 // m. It parses the header only once.
-func listMatcher(m *mail.Message) func(mail.Address) bool {
+func listMatcher(m *mail.Message) func(mimeparse.Address) bool {
 	group := groupOf(m)
-	posted := listPost.FindStringSubmatch(m.Header.Raw("List-Post"))
+	posted := listPost().FindStringSubmatch(m.Header.Raw("List-Post"))
 
-	return func(a mail.Address) bool { return a.Same(group.Addr) || (posted != nil && a.Same(posted[1])) }
+	return func(a mimeparse.Address) bool { return a.Same(group.Addr) || (posted != nil && a.Same(posted[1])) }
 }
 
-func hasAddress(list []mail.Address, a mail.Address) bool {
-	return slices.ContainsFunc(list, func(o mail.Address) bool { return a.Same(o.Addr) })
+func hasAddress(list []mimeparse.Address, a mimeparse.Address) bool {
+	return slices.ContainsFunc(list, func(o mimeparse.Address) bool { return a.Same(o.Addr) })
 }
 
 // nameVia extracts the author from a display name such as "Max via Historians".
-func nameVia(from mail.Address) (name string, via bool) {
+func nameVia(from mimeparse.Address) (name string, via bool) {
 	name, _, via = strings.Cut(from.Name, " via ")
 	return strings.Trim(name, `'"- `), via
 }
@@ -62,7 +63,7 @@ func nameVia(from mail.Address) (name string, via bool) {
 // posters lists the possible authors of a list message with a rewritten From, most likely first.
 // Mailman moves the author to Reply-To or Cc. These can hold other people too, so the name must
 // match unless Reply-To has only one candidate.
-func posters(m *mail.Message) (all []mail.Address) {
+func posters(m *mail.Message) (all []mimeparse.Address) {
 	isList := listMatcher(m)
 	name, via := nameVia(m.FromAddress())
 	for _, a := range slices.Concat(m.ReplyTo, m.Cc) {

@@ -5,12 +5,13 @@ package inbox
 import (
 	"errors"
 	"fmt"
-	"regexp"
 	"strconv"
 	"strings"
 	"time"
 
 	"github.com/emersion/go-imap/v2"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // diagnosis explains a mailbox error to admins.
@@ -28,7 +29,7 @@ const (
 )
 
 // exchangeBackoff matches the delay in Exchange's throttling response.
-var exchangeBackoff = regexp.MustCompile(`(?i)suggested backoff time: (\d{1,12}) milliseconds`)
+var exchangeBackoff = lazyregexp.New(`(?i)suggested backoff time: (\d{1,12}) milliseconds`)
 
 // diagnose classifies an error, using the response text for servers that send no response codes.
 func diagnose(err error) diagnosis {
@@ -49,7 +50,7 @@ func diagnose(err error) diagnosis {
 
 	text := strings.ToLower(response.Text)
 	has := func(words string) bool { return strings.Contains(text, words) }
-	switch asked := exchangeBackoff.FindStringSubmatch(text); {
+	switch asked := exchangeBackoff().FindStringSubmatch(text); {
 	case asked != nil:
 		ms, _ := strconv.Atoi(asked[1]) // digits
 		pause := min(time.Duration(ms)*time.Millisecond, maxPause)

@@ -18,6 +18,7 @@ import (
 	"time"
 
 	"refdesk/bridge/mail"
+	"refdesk/bridge/mail/mimeparse"
 	"refdesk/cluster/desk"
 )
 
@@ -33,10 +34,10 @@ type Config struct {
 	Address     string
 
 	Keys     mail.Keyring
-	Instance string         // this desk's X-Refdesk-Instance value
-	Trust    mail.AuthTrust // which Authentication-Results to trust
+	Instance string              // this desk's X-Refdesk-Instance value
+	Trust    mimeparse.AuthTrust // which Authentication-Results to trust
 	// Learnt, if not nil, returns the self-test's results, which are used if Trust is empty.
-	Learnt func() mail.AuthTrust
+	Learnt func() mimeparse.AuthTrust
 	// DNS, if not nil, enables SPF, DKIM and DMARC checks of email that arrives directly from the
 	// internet.
 	DNS     DNS
@@ -55,6 +56,9 @@ type Config struct {
 	// CheckStaffReply returns the reason why a text seems unfinished or not meant for the patron, or "".
 	// r reads as the author. It may be nil.
 	CheckStaffReply func(r desk.Reader, author string, ticket uint64, text string) desk.NotSentReason
+
+	// SuggestsDanger reports whether the author of a text may be in danger. It may be nil.
+	SuggestsDanger func(text string) bool
 }
 
 // defaultMaxSize is the default for Config.MaxSize.

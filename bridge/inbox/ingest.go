@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"refdesk/bridge/mail"
+	"refdesk/bridge/mail/mimeparse"
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lib/safelink"
 )
@@ -58,11 +59,12 @@ func (x *ingest) stripped() *desk.IngestMail {
 }
 
 // newIngest builds the command for a message. It never fails: after a panic it returns the fields
-// set so far, with mail.ProblemCrash.
+// set so far, with mimeparse.ProblemCrash.
 func (ib *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *spool, own mail.OwnIdentity, shared sharedMailbox) (x *ingest) {
 	x = &ingest{IngestMail: desk.IngestMail{
 		Group: e.Department, Mailbox: e.Mailbox, UIDValidity: e.UIDValidity, UID: e.UID, Department: e.Department,
 		DedupeKey: dedupe(e.Department, m, s), Kind: desk.MailHuman, Auth: desk.AuthUnknown, Truncated: e.Cut,
+		KeepOpen: true, // until it has been parsed
 	}}
 
 	for _, p := range m.Problems {
@@ -80,7 +82,7 @@ func (ib *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *
 
 	defer func() {
 		if recover() != nil {
-			x.Problems = append(x.Problems, string(mail.ProblemCrash))
+			x.Problems = append(x.Problems, string(mimeparse.ProblemCrash))
 			x.Silent = true
 			ib.cfg.Log.Error("failed to parse message; original kept")
 		}
@@ -93,13 +95,13 @@ func (ib *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *
 	x.Candidates = mail.TicketCandidates(m, v, own)
 	w := ib.authorOf(ctx, m, v, x.Candidates, own)
 	from := w.Address
-	from.Addr = mail.StoredAddress(from.Addr)
+	from.Addr = mimeparse.StoredAddress(from.Addr)
 	x.Others = w.others
 	x.From = from.Addr
 	x.FromName = from.Name
 	x.Subject = m.Subject
 	x.MessageID = m.MessageID
-	x.ReturnPath = mail.StoredAddress(returnPath(m, from))
+	x.ReturnPath = mimeparse.StoredAddress(returnPath(m, from))
 	x.Text = m.Body()
 	x.CharsetAssumed = m.CharsetAssumed()
 	if m.Date.Year() > 1970 && m.Date.Before(ib.cfg.Now()) { // otherwise the sender's clock is wrong
@@ -120,7 +122,7 @@ func (ib *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *
 
 	trust := ib.trust()
 	trust.Internal = trust.Microsoft && ib.trustsInternal(ctx)
-	x.Auth = mail.Authenticate(m, trust)
+	x.Auth = mimeparse.Authenticate(&m.Message, trust)
 	x.Kind = v.Kind
 	x.NoQueueNotice = e.Imported || e.Replayed || ib.sentByDesk(m)
 	x.PassedOn = m.IsForward() || ib.isOwn(from.Addr, own) || w.shared
@@ -140,7 +142,7 @@ func (ib *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *
 		}
 	case v.Kind == desk.MailHuman && len(x.Cc) > 0 && ib.isOwn(from.Addr, own):
 		x.Kind = desk.MailColleague
-		if x.Auth != desk.AuthPass && x.ReturnPath != "" && !(mail.Address{Addr: x.ReturnPath}).SameSite(ib.cfg.Domain) {
+		if x.Auth != desk.AuthPass && x.ReturnPath != "" && !(mimeparse.Address{Addr: x.ReturnPath}).SameSite(ib.cfg.Domain) {
 			x.Auth = desk.AuthFail // From is ours, but the envelope sender is external
 		}
 	}
@@ -198,7 +200,28 @@ func (ib *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *
 
 	x.Locale = languageOf(m, x.Text)
 	x.BodyHash = bodyHash(x.Text, s)
+	x.KeepOpen = e.Unreadable || ib.mustStayOpen(ctx, x, m)
 	return x
+}
+
+// mustStayOpen returns the value of IngestMail.KeepOpen for a parsed message.
+func (ib *Inbox) mustStayOpen(ctx context.Context, x *ingest, m *mail.Message) bool {
+	resender := m.ResentFrom().Addr
+	redirectedByStaff := resender != "" && ib.readStaff(ctx).has(resender)
+	if redirectedByStaff || m.HasReplyPrefix() || ib.namesAnotherAuthor(x) {
+		return true
+	}
+	return ib.cfg.SuggestsDanger != nil && (ib.cfg.SuggestsDanger(x.Subject) || ib.cfg.SuggestsDanger(x.Text))
+}
+
+// namesAnotherAuthor reports whether an email may be a question that a form has sent from a general
+// address. A vendor's Reply-To at its own site is no sign of that.
+func (ib *Inbox) namesAnotherAuthor(x *ingest) bool {
+	from := mimeparse.Address{Addr: x.From}
+	return slices.ContainsFunc(x.Others, func(other desk.OtherAddress) bool {
+		vendorsOwn := !from.SameSite(ib.cfg.Domain) && mimeparse.Address{Addr: other.Email}.SameSite(domainOf(from))
+		return other.Kind == desk.AddressInText || (other.Kind == desk.AddressReplyTo && !vendorsOwn)
+	})
 }
 
 // setContent sets the command's text and what was trimmed from it.
@@ -217,7 +240,7 @@ func (x *ingest) setContent(c mail.Content, t thread) {
 
 // trust returns the trust settings extended with the desk's own Authentication-Results (see
 // checkSender) and Received fields.
-func (ib *Inbox) trust() mail.AuthTrust {
+func (ib *Inbox) trust() mimeparse.AuthTrust {
 	t := ib.cfg.Trust
 	if ib.cfg.Learnt != nil && len(t.ServIDs) == 0 && !t.Microsoft {
 		t = ib.cfg.Learnt()

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"refdesk/bridge/mail"
+	"refdesk/bridge/mail/mimeparse"
 	"refdesk/cluster/desk"
 )
 
@@ -25,7 +26,7 @@ func (ib *Inbox) sharedMailboxOf(ctx context.Context, e Envelope, all department
 	box := sharedMailbox{domains: []string{ib.cfg.Domain}, own: []string{ib.cfg.Address, e.Mailbox}}
 	if len(ib.cfg.Departments) > 0 {
 		box.departments = ib.cfg.Departments
-		box.domains = append(box.domains, domainOf(mail.Address{Addr: ib.cfg.Address}))
+		box.domains = append(box.domains, domainOf(mimeparse.Address{Addr: ib.cfg.Address}))
 		return box, nil
 	}
 	if e.Department != "" { // the listener delivers a copy to each department
@@ -57,7 +58,7 @@ func (b sharedMailbox) departmentAt(addr string) string {
 
 // isOwn reports whether addr is the mailbox's address or login, ignoring any +tag.
 func (b sharedMailbox) isOwn(addr string) bool {
-	domain := domainOf(mail.Address{Addr: addr})
+	domain := domainOf(mimeparse.Address{Addr: addr})
 	a, ok := parseAddress(addr, domain)
 	return ok && slices.ContainsFunc(b.own, func(own string) bool {
 		return strings.EqualFold(own, a.local+"@"+domain) || strings.EqualFold(own, a.local)
@@ -69,7 +70,7 @@ func (b sharedMailbox) isOwn(addr string) bool {
 // The mailbox's own address may be named after a department. It is in the envelope of every email, and
 // replies for all departments go to it, so there it counts only for a new question that names no other.
 func (b sharedMailbox) addressees(m *mail.Message, isReply bool) (named []string) {
-	add := func(recipients []mail.Address, withOwn bool) {
+	add := func(recipients []mimeparse.Address, withOwn bool) {
 		for _, to := range recipients {
 			department := b.departmentAt(to.Addr)
 			if department != "" && !slices.Contains(named, department) && (withOwn || !b.isOwn(to.Addr)) {

@@ -8,7 +8,6 @@ import (
 	"io"
 	"net"
 	"net/netip"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -19,6 +18,8 @@ import (
 	"github.com/emersion/go-msgauth/dmarc"
 
 	"refdesk/bridge/mail"
+	"refdesk/bridge/mail/mimeparse"
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // DNS is the subset of *net.Resolver needed to authenticate senders.
@@ -110,7 +111,7 @@ func (ib *Inbox) isOwnRelay(ctx context.Context, peer netip.Addr) (bool, error) 
 	}
 	// PTR records can be forged, so require forward-confirmed reverse DNS.
 	for _, name := range names[:min(len(names), 5)] {
-		sameOrg := slices.ContainsFunc(all, func(mx *net.MX) bool { return mail.SameOrganisation(name, mx.Host) })
+		sameOrg := slices.ContainsFunc(all, func(mx *net.MX) bool { return mimeparse.SameOrganisation(name, mx.Host) })
 		if sameOrg && ib.resolvesTo(ctx, name, peer) {
 			return true, nil
 		}
@@ -212,7 +213,7 @@ func (c *senderCheck) checkDMARC(ctx context.Context) {
 func (c *senderCheck) policy(ctx context.Context) (*dmarc.Record, error) {
 	lookup := &dmarc.LookupOptions{LookupTXT: func(name string) ([]string, error) { return c.dns.LookupTXT(ctx, name) }}
 	record, err := dmarc.LookupWithOptions(c.from, lookup)
-	if org := mail.Organisation(c.from); errors.Is(err, dmarc.ErrNoPolicy) && org != c.from {
+	if org := mimeparse.Organisation(c.from); errors.Is(err, dmarc.ErrNoPolicy) && org != c.from {
 		return dmarc.LookupWithOptions(org, lookup)
 	}
 	return record, err
@@ -220,15 +221,15 @@ func (c *senderCheck) policy(ctx context.Context) (*dmarc.Record, error) {
 
 // aligned reports whether an authenticated domain is aligned with the From domain.
 func (c *senderCheck) aligned(domain string, mode dmarc.AlignmentMode) bool {
-	return domain != "" && (domain == c.from || (mode != dmarc.AlignmentStrict && mail.SameOrganisation(domain, c.from)))
+	return domain != "" && (domain == c.from || (mode != dmarc.AlignmentStrict && mimeparse.SameOrganisation(domain, c.from)))
 }
 
-var invalidHostChars = regexp.MustCompile(`[^a-zA-Z0-9._-]`)
+var invalidHostChars = lazyregexp.New(`[^a-zA-Z0-9._-]`)
 
 // sanitiseDomain strips characters that could inject header fields or forged results.
 func sanitiseDomain(domain string) string {
 	if len(domain) > 253 {
 		return ""
 	}
-	return invalidHostChars.ReplaceAllString(domain, "")
+	return invalidHostChars().ReplaceAllString(domain, "")
 }

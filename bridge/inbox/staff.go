@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"refdesk/bridge/mail"
+	"refdesk/bridge/mail/mimeparse"
 	"refdesk/cluster/desk"
 )
 
@@ -21,7 +22,7 @@ type staffMail struct {
 	reply       mail.StaffReply
 	content     mail.Content
 	files       []chosenFile
-	attachments []mail.Attachment
+	attachments []mimeparse.Attachment
 }
 
 // chosenFile is an attachment to send to the patron.
@@ -35,7 +36,7 @@ func (x *staffMail) isAnswer() bool { return x.Wrong == "" && x.Proven && !x.Not
 
 // readStaffMail parses m as a staff reply. It returns nil if m has no staff token or is a delivery
 // report.
-func readStaffMail(m *mail.Message, v mail.Verdict, w authorInfo, t mail.Thread, own mail.OwnIdentity, trust mail.AuthTrust) *staffMail {
+func readStaffMail(m *mail.Message, v mail.Verdict, w authorInfo, t mail.Thread, own mail.OwnIdentity, trust mimeparse.AuthTrust) *staffMail {
 	tokens := mail.Tokens(m, own.Keys)
 	i := slices.IndexFunc(tokens, func(t mail.Token) bool { return t.Staff != 0 })
 	if i < 0 || !v.Ordinary() {
@@ -57,12 +58,12 @@ func readStaffMail(m *mail.Message, v mail.Verdict, w authorInfo, t mail.Thread,
 	// Form submissions are attributed to the unauthenticated Reply-To address, and list posts are
 	// not replies to a patron, so neither counts as proven.
 	direct := !w.relayed && !w.human
-	x.Proven = direct && (mail.DMARCPassed(m, trust) || mail.SentWithinTenant(m, trust))
+	x.Proven = direct && (mimeparse.DMARCPassed(&m.Message, trust) || mimeparse.SentWithinTenant(&m.Message, trust))
 
 	withSetting := trust
 	withSetting.Internal = true
 	switch {
-	case !x.Proven && direct && mail.SentWithinTenant(m, withSetting):
+	case !x.Proven && direct && mimeparse.SentWithinTenant(&m.Message, withSetting):
 		x.Wrong = desk.NotSentInternal
 	case m.RepliesToNoReplyNotice(own):
 		x.Wrong = desk.NotSentNoReply
@@ -135,7 +136,7 @@ func (x *staffMail) chooseFiles(m *mail.Message) {
 	for i, a := range x.attachments {
 		switch {
 		case a.Inline && !strings.Contains(x.reply.Text, "[picture: "+a.Name+"]"), slices.Contains(signatureTypes, a.Type),
-			a.In == 0 && isTNEF(i) && slices.ContainsFunc(x.attachments, func(o mail.Attachment) bool { return o.In == i+1 }),
+			a.In == 0 && isTNEF(i) && slices.ContainsFunc(x.attachments, func(o mimeparse.Attachment) bool { return o.In == i+1 }),
 			a.In != 0 && !isTNEF(a.In-1):
 			continue
 		}

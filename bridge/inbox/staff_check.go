@@ -4,11 +4,12 @@ package inbox
 
 import (
 	"context"
-	"regexp"
 	"slices"
 
 	"refdesk/bridge/mail"
+	"refdesk/bridge/mail/mimeparse"
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // checkStaffReply marks a staff reply that seems unfinished or meant for someone else, so that it becomes
@@ -31,12 +32,12 @@ func (ib *Inbox) checkStaffReply(ctx context.Context, x *ingest, m *mail.Message
 	author := staff[i].Account
 
 	inTo := func(address string) bool {
-		return slices.ContainsFunc(m.To, func(a mail.Address) bool { return sameMailbox(address, a.Addr) })
+		return slices.ContainsFunc(m.To, func(a mimeparse.Address) bool { return sameMailbox(address, a.Addr) })
 	}
 	toColleague := slices.ContainsFunc(staff, func(p *desk.Staff) bool {
 		return inTo(p.Email) && !sameMailbox(p.Email, x.From) && !ib.isOwn(p.Email, own)
 	})
-	toDesk := slices.ContainsFunc(m.To, func(a mail.Address) bool {
+	toDesk := slices.ContainsFunc(m.To, func(a mimeparse.Address) bool {
 		_, hasToken := own.Keys.ParseReplyAddress(a.Addr) // a server may have rewritten the domain
 		return hasToken || ib.isOwn(a.Addr, own)
 	})
@@ -69,11 +70,11 @@ func (ib *Inbox) checkStaffReply(ctx context.Context, x *ingest, m *mail.Message
 }
 
 // linkedMention matches a mention by Outlook or Gmail, which links the directory's name to an address.
-var linkedMention = regexp.MustCompile(`(?:^|\s)@\pL[^<@\n]{0,60}<(?:mailto:)?([^<>\s]+)>`)
+var linkedMention = lazyregexp.New(`(?:^|\s)@\pL[^<@\n]{0,60}<(?:mailto:)?([^<>\s]+)>`)
 
 // hasLinkedMention reports whether text has a linkedMention of a staff member other than author.
 func hasLinkedMention(text, author string, staff []*desk.Staff) bool {
-	for _, m := range linkedMention.FindAllStringSubmatch(text, -1) {
+	for _, m := range linkedMention().FindAllStringSubmatch(text, -1) {
 		mentioned := func(p *desk.Staff) bool { return sameMailbox(p.Email, m[1]) }
 		if !sameMailbox(author, m[1]) && slices.ContainsFunc(staff, mentioned) {
 			return true

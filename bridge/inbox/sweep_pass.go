@@ -12,11 +12,13 @@ import (
 
 	"github.com/emersion/go-imap/v2"
 
+	"refdesk/cluster/desk"
 	"refdesk/cluster/lib/lifetime"
 )
 
 const (
-	// sweepBatchSize is how many emails are downloaded before the removed ones among them are deleted.
+	// sweepBatchSize is how many emails are downloaded before the removed ones among them are deleted. It
+	// also limits the UIDs in one command.
 	sweepBatchSize = 200
 
 	// gmailDailyDownload is how many bytes the sweeper downloads from Gmail in a day. At 2,500 MB, Gmail
@@ -175,7 +177,11 @@ func isExchange(box *imap.SelectData) bool {
 
 // sweepAll inspects emails in batches, and returns how many match no record. That can take hours, so it
 // attends to new notices and erasures between batches.
+//
+// Judging the emails of linked tickets can scan all tickets, so they wait for the last batch. If the pass
+// ends before that, the next one finds them in the index.
 func (p *sweepPass) sweepAll(ctx context.Context, d downloads) (unmatched int, err error) {
+	var postponed []messageInfo
 	for len(d.emails) > 0 {
 		if err := p.reopen(d); err != nil {
 			return 0, err
@@ -184,6 +190,17 @@ func (p *sweepPass) sweepAll(ctx context.Context, d downloads) (unmatched int, e
 		identified, stopped := p.downloadBatch(ctx, &d)
 		if stopped != nil && !errors.Is(stopped, errDownloadLimit) {
 			return 0, stopped
+		}
+
+		if len(d.emails) == 0 || stopped != nil {
+			identified = append(identified, postponed...)
+		} else {
+			var linked []messageInfo
+			identified, linked, err = p.separateLinked(ctx, identified)
+			if err != nil {
+				return 0, err
+			}
+			postponed = append(postponed, linked...)
 		}
 
 		n, err := p.deleteRemoved(ctx, identified)
@@ -276,6 +293,41 @@ func (p *sweepPass) judge(ctx context.Context, emails []messageInfo) (verdict, e
 	return p.judgeFiled(ctx, emails)
 }
 
+// separateLinked divides indexed emails of the selected folder by whether they belong to a linked ticket.
+func (p *sweepPass) separateLinked(ctx context.Context, emails []messageInfo) (others, linked []messageInfo, err error) {
+	records := p.box.inbox.newTokenRecords(ctx)
+	keys := p.box.inbox.cfg.Keys.WithRecords(records)
+
+	tickets := make([][]uint64, len(emails))
+	for i, x := range emails {
+		if id, ok := keys.ParseMessageID(p.index.get(p.conn, x).Sent.MessageID); ok {
+			tickets[i] = append(tickets[i], id.Ticket)
+		}
+	}
+
+	err = p.view(ctx, func(r desk.Reader) {
+		hasLinks := func(number uint64) bool {
+			t, err := r.UnmergedTicket(number)
+			return err == nil && len(t.Links) > 0
+		}
+
+		for i, x := range emails {
+			for _, k := range p.index.get(p.conn, x).Keys {
+				if record, err := r.MailIn(k.Group, k.Dedupe); err == nil {
+					tickets[i] = append(tickets[i], record.Ticket)
+				}
+			}
+
+			if slices.ContainsFunc(tickets[i], hasLinks) {
+				linked = append(linked, x)
+			} else {
+				others = append(others, x)
+			}
+		}
+	})
+	return others, linked, cmp.Or(records.err, err)
+}
+
 func (p *sweepPass) checkDownloadLimit() error {
 	if now := p.box.inbox.cfg.Now(); now.Sub(p.day).Abs() >= 24*time.Hour {
 		p.day = now
@@ -288,8 +340,8 @@ func (p *sweepPass) checkDownloadLimit() error {
 	return nil
 }
 
-// deleteRemoved deletes the removed ones among emails that were just downloaded from the selected folder.
-// It returns how many match no record.
+// deleteRemoved deletes the removed ones among emails that this pass has downloaded from the selected
+// folder. It returns how many match no record.
 func (p *sweepPass) deleteRemoved(ctx context.Context, emails []messageInfo) (unmatched int, err error) {
 	v, err := p.judge(ctx, emails)
 	if err != nil || len(v.removed) == 0 {
@@ -317,6 +369,15 @@ var errIgnored = errors.New("the IMAP server ignored the command")
 
 // delete deletes emails from the selected folder as discard does, and checks that they are gone.
 func (p *sweepPass) delete(emails []messageInfo, trash string) error {
+	for batch := range slices.Chunk(emails, sweepBatchSize) {
+		if err := p.deleteBatch(batch, trash); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (p *sweepPass) deleteBatch(emails []messageInfo, trash string) error {
 	var set imap.UIDSet
 	for _, x := range emails {
 		set.AddNum(x.uid)

@@ -355,18 +355,12 @@ func TestSweepRetriesExchangesPlaceholder(t *testing.T) {
 func TestSweepPassesMailThatDisconnectsDovecot(t *testing.T) {
 	s := sweptInDovecot(t)
 	s.receive(from("ann"))
-	files, err := filepath.Glob(filepath.Join(s.server.Dir, "mail", "desk", ".Refdesk.Done", "[cn][ue][rw]", "*"))
-	if err != nil {
-		t.Fatal(err)
-	}
+	s.server.MakeUnreadable("desk", donePath)
 	bob := from("bob")
 	if _, err := s.inbox.Receive(t.Context(), Envelope{Mailbox: "desk"}, strings.NewReader(bob)); err != nil {
 		t.Fatal(err)
 	}
 	s.drop(donePath, bob)
-	if err := os.Chmod(files[0], 0); err != nil {
-		t.Fatal(err)
-	}
 
 	s.erase("bob")
 	s.assertSweepFails("can't retrieve")

@@ -6,7 +6,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 
 	"github.com/emersion/go-imap/v2"
 
@@ -78,10 +77,8 @@ func (p *sweepPass) purgeTrash(ctx context.Context) error {
 		}
 	}
 
-	for batch := range slices.Chunk(notices, sweepBatchSize) {
-		if err := p.delete(batch, ""); err != nil {
-			return err
-		}
+	if err := p.delete(notices, ""); err != nil {
+		return err
 	}
 	if unreadable != nil {
 		return fmt.Errorf("an email in %s: %w", p.trash, unreadable)

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"refdesk/bridge/mail"
+	"refdesk/bridge/mail/mimeparse"
 	"refdesk/cluster/desk"
 )
 
@@ -135,7 +136,7 @@ func quotable(purpose desk.MailPurpose, text, html string) string {
 	return text
 }
 
-func (t *thread) addSent(from mail.Address, subject, text string) {
+func (t *thread) addSent(from mimeparse.Address, subject, text string) {
 	t.Texts = append(t.Texts, text)
 	t.subjects = append(t.subjects, subject)
 

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // maxReferences limits the links and pictures that are looked for in a plain alternative.
@@ -47,7 +49,7 @@ func (m *Message) wholeHTML() string {
 }
 
 // conversionMark matches what a conversion between HTML and plain text adds.
-var conversionMark = pattern(`<[^<>]*>|\[[^\[\]]*\]|https?://\S+`)
+var conversionMark = lazyregexp.New(`<[^<>]*>|\[[^\[\]]*\]|https?://\S+`)
 
 // onlyInAlternative returns the unquoted lines of either alternative that consist mostly of words
 // other than those that were read.

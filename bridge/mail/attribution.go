@@ -5,6 +5,8 @@ package mail
 import (
 	"strings"
 	"unicode/utf8"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // strength is the confidence that a line is an attribution ("On …, Ann wrote:").
@@ -17,20 +19,20 @@ const (
 )
 
 var (
-	hasAddress = pattern(`[^\s<>()\[\]:;,"]+@[^\s<>()\[\]:;,"]+\.[^\s<>()\[\]:;,"]+`)
-	hasTime    = pattern(`\d{1,2}\s?[:.hH時时시]\s?\d{2}|\d{1,2}\s?[ap]\.?m\.?\b`)
-	hasYear    = pattern(`\b(19|20)\d\d\b|(19|20)\d\d[年년-]|\b\d{1,2}[./]\d{1,2}[./]\d{2}\b`)
-	hasDigit   = pattern(`\d`)
+	hasAddress = lazyregexp.New(`[^\s<>()\[\]:;,"]+@[^\s<>()\[\]:;,"]+\.[^\s<>()\[\]:;,"]+`)
+	hasTime    = lazyregexp.New(`\d{1,2}\s?[:.hH時时시]\s?\d{2}|\d{1,2}\s?[ap]\.?m\.?\b`)
+	hasYear    = lazyregexp.New(`\b(19|20)\d\d\b|(19|20)\d\d[年년-]|\b\d{1,2}[./]\d{1,2}[./]\d{2}\b`)
+	hasDigit   = lazyregexp.New(`\d`)
 	// A date at the start, by itself or after a short word ("On", "Le", "Am", "W dniu") and perhaps
 	// a weekday.
-	dateStart = pattern(`^(\p{L}{1,4}\.? (\p{L}{4,6} )?)?((\p{L}{2,14}\.?,? )?\d{1,4}([./-]\d{1,2}|\.? (de )?\p{L}{3,10}|年|년|\.)|\p{L}{2,14}\.?,? \p{L}{2,10}\.? \d{1,2}(st|nd|rd|th)?\b|\p{L}{2,10}\.? \d{1,2},)`)
+	dateStart = lazyregexp.New(`^(\p{L}{1,4}\.? (\p{L}{4,6} )?)?((\p{L}{2,14}\.?,? )?\d{1,4}([./-]\d{1,2}|\.? (de )?\p{L}{3,10}|年|년|\.)|\p{L}{2,14}\.?,? \p{L}{2,10}\.? \d{1,2}(st|nd|rd|th)?\b|\p{L}{2,10}\.? \d{1,2},)`)
 	// Gmail's attribution for languages without a translation.
-	gmailPlain = pattern(`^\d{4}[-/]\d{1,2}[-/]\d{1,2}( \d{1,2}:\d{2} (GMT|UTC)([+-]\d{1,2}(:\d{2})?)?)? \S.{0,100}$`)
+	gmailPlain = lazyregexp.New(`^\d{4}[-/]\d{1,2}[-/]\d{1,2}( \d{1,2}:\d{2} (GMT|UTC)([+-]\d{1,2}(:\d{2})?)?)? \S.{0,100}$`)
 	// A sentence ends in a long word or a year. Dates contain short abbreviations, and Hungarian
 	// dates also put a full stop after the year.
-	endsSentence = pattern(`(\p{L}{6,}|\d{4})\.$|[!?…]$`)
+	endsSentence = lazyregexp.New(`(\p{L}{6,}|\d{4})\.$|[!?…]$`)
 	// Horde's line has neither date nor verb.
-	hordeAttribution = pattern(`(?i)^(quoting|zitat von|citando a?|citat från|citazione|citation de|en réponse à|citeren|cytowanie|citace|цитирование) `)
+	hordeAttribution = lazyregexp.New(`(?i)^(quoting|zitat von|citando a?|citat från|citazione|citation de|en réponse à|citeren|cytowanie|citace|цитирование) `)
 	paddingChars     = "-*_~ \t\u00a0\u200e\u200f\u202a\u202b\u202c"
 )
 

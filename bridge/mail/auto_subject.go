@@ -4,11 +4,13 @@ package mail
 
 import (
 	"strings"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // autoSubject matches the subject prefixes of automatic replies. A delimiter must follow, because
 // "Out of office hours: how do I return a book?" is a real question.
-var autoSubject = pattern(`(?i)^[\s\[(]*(` + strings.Join([]string{
+var autoSubject = lazyregexp.New(`(?i)^[\s\[(]*(` + strings.Join([]string{
 	`out of (the )?office`, `out-of-office`, `automatic (reply|response|answer)`, `auto(mated|matic)? ?-?(reply|response|responder)( message)?`, `autoreply`, `autoresponse`, `auto: ?(re|aw)`, `vacation (reply|response|message|notice)`, `i am out of the office`,
 	`automatische? (antwort|antwoord|rückantwort|eingangsbestätigung)`, `automatisch antwoord`, `abwesenheits(notiz|meldung|nachricht|assistent|agent)`, `abwesenheit`, `afwezigheids(bericht|melding)`, `niet aanwezig`, `automatisch bericht`,
 	`réponse automatique`, `reponse automatique`, `message automatique`, `absence du bureau`, `notification d'absence`, `absent(e)? du bureau`,
@@ -21,14 +23,14 @@ var autoSubject = pattern(`(?i)^[\s\[(]*(` + strings.Join([]string{
 }, `|`) + `)( ?(auto-?reply|reply|response|message|notification|notice|antwort))?[\s\])]*([:：–—!.,|]|\s-|-(\s|-|$|re:)|$|re: |aw: |\((re|was)\b)`)
 
 // awaySubject matches weaker signs, which count only together with X-Auto-Response-Suppress.
-var awaySubject = pattern(`(?i)^\s*(ooo\b|away\b|on (leave|holiday|vacation)|absen[tc]|abwesend|urlaub|afwezig|ferie|vacaciones|congé|en vacances|férias|assente|semester|loma|urlop|dovolená|отпуск|в отпуске|відпустка|izinde|szabadság|concediu)`)
+var awaySubject = lazyregexp.New(`(?i)^\s*(ooo\b|away\b|on (leave|holiday|vacation)|absen[tc]|abwesend|urlaub|afwezig|ferie|vacaciones|congé|en vacances|férias|assente|semester|loma|urlop|dovolená|отпуск|в отпуске|відпустка|izinde|szabadság|concediu)`)
 
 var (
 	// autoPrefix is the prefix of RFC 3834 §3.1.5. In many languages it is also the word for a car.
-	autoPrefix = pattern(`(?i)^\s*(auto ?[:：]|[\[(]auto[\])])`)
+	autoPrefix = lazyregexp.New(`(?i)^\s*(auto ?[:：]|[\[(]auto[\])])`)
 
 	// gatewayTag is a label such as "[EXTERNAL]" that a mail server puts before the subject.
-	gatewayTag = pattern(`(?i)^\s*(\[[^\]]{1,40}\]:?|\*+[^*]{1,20}\*+|ext(ernal)?:)`)
+	gatewayTag = lazyregexp.New(`(?i)^\s*(\[[^\]]{1,40}\]:?|\*+[^*]{1,20}\*+|ext(ernal)?:)`)
 )
 
 // hasAutoSubject reports whether a subject is that of an automatic reply. A mere "Auto:" counts if

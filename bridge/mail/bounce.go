@@ -5,7 +5,9 @@ package mail
 import (
 	"strings"
 
+	"refdesk/bridge/mail/mimeparse"
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // mtaWords are phrases specific to particular MTAs. With a null envelope sender, they identify a
@@ -39,9 +41,9 @@ var delayWords = []string{
 }
 
 var (
-	daemonLocal = pattern(`(?i)^(mailer[-_.]?daemon|mail[-_.]?daemon|post[-_.]?master|mail[-_.]?delivery([-_.](system|subsystem))?|mdaemon|mail[-_.]?system|microsoftexchange[0-9a-f]+|bounces?|double-bounce|mmdf|mail-?admin|ndr)$`)
-	replyCode   = pattern(`(?m)(^|[\s:>(\[])[#]?(5\d\d[ -]#?5\.\d{1,3}\.\d{1,3}|55[0-9][ :-]|5\.\d{1,3}\.\d{1,3}[ :)])`)
-	failSubject = pattern(`(?i)(undeliver|failure notice|failed delivery|delivery (status|failure|failed|has failed|problem|error|report)|returned (mail|to sender)|returning (message|to sender)|mail (delivery|system) (failed|failure|error)|non[- ]?delivery|mail failed|could not be delivered|delivery notification|unzustellbar|non remis|no entregado|mancato recapito|não entregue|onbestelbaar|配信|配送|送信不可|退信|не доставлен)`)
+	daemonLocal = lazyregexp.New(`(?i)^(mailer[-_.]?daemon|mail[-_.]?daemon|post[-_.]?master|mail[-_.]?delivery([-_.](system|subsystem))?|mdaemon|mail[-_.]?system|microsoftexchange[0-9a-f]+|bounces?|double-bounce|mmdf|mail-?admin|ndr)$`)
+	replyCode   = lazyregexp.New(`(?m)(^|[\s:>(\[])[#]?(5\d\d[ -]#?5\.\d{1,3}\.\d{1,3}|55[0-9][ :-]|5\.\d{1,3}\.\d{1,3}[ :)])`)
+	failSubject = lazyregexp.New(`(?i)(undeliver|failure notice|failed delivery|delivery (status|failure|failed|has failed|problem|error|report)|returned (mail|to sender)|returning (message|to sender)|mail (delivery|system) (failed|failure|error)|non[- ]?delivery|mail failed|could not be delivered|delivery notification|unzustellbar|non remis|no entregado|mancato recapito|não entregue|onbestelbaar|配信|配送|送信不可|退信|не доставлен)`)
 )
 
 // textBounce recognises bounces without a DSN part by their sender and text. Neither is enough
@@ -61,7 +63,7 @@ func textBounce(m *Message, own OwnIdentity) (Verdict, bool) {
 
 	// Out-of-office replies also go to the envelope sender (RFC 3834 §4), which may be a VERP address.
 	lower := normalise(text)
-	showsFailure := m.returned != nil || quotesHeader(text) || containsAny(lower, failWords) || replyCode().MatchString(text)
+	showsFailure := m.Returned != nil || quotesHeader(text) || containsAny(lower, failWords) || replyCode().MatchString(text)
 	outOfOffice := !byDaemon && declaresAutoReply(m.Header) && !showsFailure
 
 	switch {
@@ -71,7 +73,7 @@ func textBounce(m *Message, own OwnIdentity) (Verdict, bool) {
 		(null || !fromRoleAddress(m) || failSubject().MatchString(m.Subject) || replyCode().MatchString(text) || quotesHeader(text)):
 	case null && failSubject().MatchString(m.Subject) && containsAny(lower, failWords):
 	case byDaemon && failSubject().MatchString(m.Subject) &&
-		(replyCode().MatchString(text) || m.returned != nil || quotesHeader(text)):
+		(replyCode().MatchString(text) || m.Returned != nil || quotesHeader(text)):
 	default:
 		return Verdict{}, false
 	}
@@ -80,7 +82,7 @@ func textBounce(m *Message, own OwnIdentity) (Verdict, bool) {
 		v.Kind = desk.MailDelayed
 	}
 
-	for _, a := range parseAddressList(m.Header.All("X-Failed-Recipients")) {
+	for _, a := range mimeparse.ParseAddressList(m.Header.All("X-Failed-Recipients")) {
 		v.Recipients = append(v.Recipients, Recipient{
 			Address: a.Addr,
 			Action:  string(v.Kind),
@@ -99,7 +101,7 @@ func quotesHeader(text string) bool {
 // fromDaemon reports whether the sender is a mail system, such as MAILER-DAEMON.
 func fromDaemon(m *Message) bool {
 	if path := strings.Trim(m.Header.Raw("Return-Path"), "<> "); path != "" {
-		local, _ := Address{Addr: path}.split()
+		local, _ := mimeparse.Address{Addr: path}.Split()
 		ambiguous := strings.EqualFold(local, "postmaster") || strings.HasPrefix(strings.ToLower(local), "bounce")
 		if daemonLocal().MatchString(local) && !ambiguous {
 			return true
@@ -107,7 +109,7 @@ func fromDaemon(m *Message) bool {
 	}
 
 	from := m.FromAddress()
-	local, _ := from.split()
+	local, _ := from.Split()
 	switch {
 	case from.Addr == "":
 		return daemonLocal().MatchString(strings.ReplaceAll(from.Name, " ", "-")) || nullSender(m)
@@ -120,13 +122,13 @@ func fromDaemon(m *Message) bool {
 
 // fromRoleAddress reports whether From is a system address that people also write from.
 func fromRoleAddress(m *Message) bool {
-	local, _ := m.FromAddress().split()
+	local, _ := m.FromAddress().Split()
 	return strings.EqualFold(local, "postmaster") || strings.EqualFold(local, "mail-admin") || strings.EqualFold(local, "mailadmin")
 }
 
 // mayBeHuman reports whether From does not look like a notification address.
 func mayBeHuman(m *Message) bool {
-	local, _ := m.FromAddress().split()
+	local, _ := m.FromAddress().Split()
 	return !containsAny(strings.ToLower(local), []string{"no-reply", "noreply", "notification", "bounce"})
 }
 

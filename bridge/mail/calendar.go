@@ -4,17 +4,75 @@ package mail
 
 import (
 	"cmp"
+	"iter"
+	"maps"
+	"slices"
 	"strings"
 	"time"
+
+	ics "github.com/arran4/golang-ical"
 )
 
-var (
-	calendarUnfold   = strings.NewReplacer("\r\n ", "", "\r\n\t", "", "\n ", "", "\n\t", "")
-	calendarUnescape = strings.NewReplacer(`\n`, "\n", `\N`, "\n", `\,`, ",", `\;`, ";", `\\`, `\`)
-	// A content line (RFC 5545 §3.1): name, parameters, value. Quoted parameters may hold colons.
-	calendarLine  = pattern(`^([A-Za-z-]+)((?:;(?:"[^"]*"|[^":])*)?):(.*)$`)
-	calendarParam = pattern(`(?i);(?:PARTSTAT|TZID)="?([^";]*)`)
-)
+// maxCalendarSeparators limits the commas and semicolons of a line for the strict parser, which
+// allocates the line's length for every parameter value.
+const maxCalendarSeparators = 64
+
+// calendarProperties yields the content lines (RFC 5545 §3.1) that can be read. Unlike
+// ics.ParseCalendar, it accepts a calendar that is cut off.
+func calendarProperties(data string) iter.Seq[*ics.BaseProperty] {
+	return func(yield func(*ics.BaseProperty) bool) {
+		lines := ics.NewCalendarStream(strings.NewReader(data))
+		for {
+			line, _, _ := lines.ReadLine() // the only error is the end, which may come with a line
+			if line == nil {
+				return
+			}
+			if p := parseCalendarLine(string(*line)); p != nil && !yield(p) {
+				return
+			}
+		}
+	}
+}
+
+// parseCalendarLine returns a property with its text unescaped, or nil.
+func parseCalendarLine(line string) *ics.BaseProperty {
+	if strings.Count(line, ",")+strings.Count(line, ";") <= maxCalendarSeparators {
+		// The library skips anything before a name, and so would find properties in stray text.
+		p, err := ics.ParseProperty(ics.ContentLine(line))
+		if err == nil && p != nil && strings.HasPrefix(line, p.IANAToken) {
+			return p
+		}
+	}
+
+	p, err := ics.LooseParser(ics.ContentLine(line))
+	if err != nil {
+		return nil
+	}
+
+	head := strings.TrimSuffix(line, ":"+p.Value)
+	if strings.Count(head, `"`)%2 == 1 { // the colon is within a parameter, so this is not the value
+		return nil
+	}
+
+	// The loose parser leaves escapes, and drops the parameters with the time zone and the answer.
+	for param := range strings.SplitSeq(head, ";") {
+		if name, value, ok := strings.Cut(param, "="); ok {
+			p.ICalParameters[name] = []string{strings.Trim(value, `"`)}
+		}
+	}
+	p.Value = ics.FromText(p.Value)
+	return p
+}
+
+// calendarParam returns a parameter's value, or "". Names are case-insensitive.
+func calendarParam(p *ics.BaseProperty, name string) string {
+	for _, key := range slices.Sorted(maps.Keys(p.ICalParameters)) {
+		if strings.EqualFold(key, name) {
+			return strings.Join(p.ICalParameters[key], ",")
+		}
+	}
+	return ""
+}
 
 // calendarText summarises the first event of an iTIP message (RFC 5546), such as an invitation or a
 // reply to one.
@@ -22,22 +80,15 @@ func calendarText(data string) string {
 	values := map[string]string{}
 	params := map[string]string{}
 	var within []string // the components that are open
-	for l := range strings.Lines(calendarUnfold.Replace(data)) {
-		m := calendarLine().FindStringSubmatch(strings.TrimRight(l, "\r\n"))
-		if m == nil {
-			continue
-		}
-
-		switch name := strings.ToUpper(m[1]); {
+	for p := range calendarProperties(data) {
+		switch name := strings.ToUpper(p.IANAToken); {
 		case name == "BEGIN":
-			within = append(within, strings.ToUpper(m[3]))
+			within = append(within, strings.ToUpper(p.Value))
 		case name == "END" && len(within) > 0:
 			within = within[:len(within)-1]
 		case values[name] == "" && (name == "METHOD" || (len(within) > 0 && within[len(within)-1] == "VEVENT")):
-			values[name] = strings.TrimSpace(calendarUnescape.Replace(m[3]))
-			if p := calendarParam().FindStringSubmatch(m[2]); p != nil {
-				params[name] = p[1]
-			}
+			values[name] = strings.TrimSpace(p.Value)
+			params[name] = cmp.Or(calendarParam(p, "PARTSTAT"), calendarParam(p, "TZID"))
 		}
 	}
 

@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 
+	"refdesk/bridge/mail/internal/mailtext"
+	"refdesk/bridge/mail/mimeparse"
 	"refdesk/cluster/desk"
 )
 
@@ -70,20 +72,20 @@ func isOwnCopy(m *Message, own OwnIdentity) bool {
 // AutoSubmitted reports whether the message must get no automatic response (RFC 3834 §2). A person
 // may have written it all the same, if a mailbox rule passed it on.
 func (m *Message) AutoSubmitted() bool {
-	value := firstWord(m.Header.Raw("Auto-Submitted"))
+	value := mailtext.FirstWord(m.Header.Raw("Auto-Submitted"))
 	return value != "" && value != "no"
 }
 
 // isListMail reports whether h has mailing list or bulk mail fields.
-func isListMail(h Header) bool {
-	switch firstWord(h.Raw("Precedence")) {
+func isListMail(h mimeparse.Header) bool {
+	switch mailtext.FirstWord(h.Raw("Precedence")) {
 	case "bulk", "junk", "list":
 		return true
 	}
 	return hasListFields(h)
 }
 
-func hasListFields(h Header) bool {
+func hasListFields(h mimeparse.Header) bool {
 	return h.Has("List-Id") || h.Has("List-Unsubscribe") || h.Has("X-Campaign-Id")
 }
 
@@ -94,12 +96,6 @@ func (m *Message) Hops() (servers, desks int) {
 		desks = 0
 	}
 	return len(m.Header.All("Received")), desks
-}
-
-func firstWord(s string) string {
-	s, _, _ = strings.Cut(s, ";")
-	s, _, _ = strings.Cut(strings.TrimSpace(s), " ")
-	return strings.ToLower(s)
 }
 
 // nullSender reports whether Return-Path is the null sender.

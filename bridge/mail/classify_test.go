@@ -142,7 +142,7 @@ func FuzzClassify(f *testing.F) {
 		if v.Kind == "" {
 			t.Errorf("no verdict: %+v", v)
 		}
-		if !m.Header.Has("Return-Path") && strings.HasPrefix(s, "From: ann@") && v.Kind == desk.MailBounce && m.root.value == "text/plain" {
+		if !m.Header.Has("Return-Path") && strings.HasPrefix(s, "From: ann@") && v.Kind == desk.MailBounce && m.ContentType.Value == "text/plain" {
 			t.Errorf("a person's mail became a bounce: %+v", v)
 		}
 

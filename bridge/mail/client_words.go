@@ -4,6 +4,8 @@ package mail
 
 import (
 	"strings"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // This file lists the localised text that email clients generate.
@@ -72,7 +74,7 @@ var labelIndex = func() map[string]label {
 }()
 
 // originalWords matches separators such as "-----Original Message-----".
-var originalWords = pattern(`(?i)^[\s*_>|]*[-=]{2,}[\s*]*(` + strings.Join([]string{
+var originalWords = lazyregexp.New(`(?i)^[\s*_>|]*[-=]{2,}[\s*]*(` + strings.Join([]string{
 	`original (message|mail|e-?mail|appointment)`, `(the )?original message( follows)?`, `forwarded (message|mail|by .{1,60})`, `reply message`, `replied message`, `forwarded`,
 	`message (d'origine|original|transféré|transmis|transferé)`, `message d’origine`, `courriel original`,
 	`ursprüngliche (nachricht|mail|e-mail)`, `urspr\. nachricht`, `original-?nachricht`, `weitergeleitete (nachricht|mail)`, `originalnachricht`,
@@ -86,12 +88,12 @@ var originalWords = pattern(`(?i)^[\s*_>|]*[-=]{2,}[\s*]*(` + strings.Join([]str
 }, `|`) + `)[\s*:]*[-=]{2,}`)
 
 // forwardWords matches lines such as "Begin forwarded message:".
-var forwardWords = pattern(`(?i)^[\s*>]*(begin forwarded message|start of forwarded message|forwarded message:|start på videresendt besked|započni proslijeđenu poruku|začiatok preposlanej správy|vidarebefordrat mejl|[iİ]leti başlangıcı|початок листа, що пересилається|începe mesajul redirecționat|anfang der weitergeleiteten (nachricht|e-mail)|début du message (réexpédié|transféré)|inizio messaggio inoltrato|` +
+var forwardWords = lazyregexp.New(`(?i)^[\s*>]*(begin forwarded message|start of forwarded message|forwarded message:|start på videresendt besked|započni proslijeđenu poruku|začiatok preposlanej správy|vidarebefordrat mejl|[iİ]leti başlangıcı|початок листа, що пересилається|începe mesajul redirecționat|anfang der weitergeleiteten (nachricht|e-mail)|début du message (réexpédié|transféré)|inizio messaggio inoltrato|` +
 	`inicio del mensaje reenviado|início da mensagem (reencaminhada|encaminhada)|begin doorgestuurd bericht|vidarebefordrat brev|videresendt besked|videresendt melding|välitetty viesti alkaa|początek przekazywanej wiadomości|` +
 	`začátek přeposílané zprávy|начало переадресованного сообщения|početak proslijeđene poruke|(a )?továbbított levél kezdete|开始转发的邮件|下面是被转发的邮件|転送されたメッセージ|전달된 메시지 시작|iletilmiş mesajın başı)\s*[:：]?\s*$`)
 
 // inlineHints matches phrases such as "see below" that announce inline replies.
-var inlineHints = pattern(`(?i)(\b(see|answers?|answered|repl(y|ies|ied)|respon(se|ses|ded)|comments?|commented|notes?|find|below|please|my)\b[^.\n]{0,60}\b(below|inline|in-line|in ?between|interspersed|in (red|blue|green|purple|bold|capitals|colou?r)|underneath|beneath|further down)\b` +
+var inlineHints = lazyregexp.New(`(?i)(\b(see|answers?|answered|repl(y|ies|ied)|respon(se|ses|ded)|comments?|commented|notes?|find|below|please|my)\b[^.\n]{0,60}\b(below|inline|in-line|in ?between|interspersed|in (red|blue|green|purple|bold|capitals|colou?r)|underneath|beneath|further down)\b` +
 	`|\binline\b|\bin-line\b|\bsiehe (weiter )?unten\b|\bs\. ?u\.|\b(antworte?n?|kommentare?|anmerkungen|meine)\b[^.\n]{0,50}\b(unten|im text|dazwischen|in (rot|blau|grün)|inline)\b|\bunten\b` +
 	`|\b(ci-dessous|plus bas|dans le texte|en (rouge|bleu|vert)|ci-après)\b|\b(más abajo|abajo|en (rojo|azul|verde)|intercalad[oa]s?|a continuación)\b|\b(qui sotto|di seguito|in (rosso|blu|verde)|sotto)\b|\b(abaixo|em (vermelho|azul|verde))\b` +
 	`|\b(hieronder|onderstaand|zie onder|tussen de tekst|in het (rood|blauw|groen))\b|\b(nedan|nedanför|i rött|i blått)\b|\b(nedenfor|nedenunder|med rødt|i rødt)\b|\b(alla|alempana|punaisella)\b|\b(poniżej|na czerwono|w treści)\b|\b(níže|červeně)\b|\b(nižšie|dolu)\b|\b(alább|lent|piros(sal)?)\b|\b(mai jos|cu roșu)\b` +

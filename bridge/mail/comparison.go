@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // origin says where a line of a message comes from.
@@ -42,9 +44,9 @@ type comparison struct {
 const pictureMarks = `\[(?:cid:|picture|image)[^\[\]\n]*\]|\x{fffc}`
 
 var (
-	pictureMark = pattern(pictureMarks)
+	pictureMark = lazyregexp.New(pictureMarks)
 	// clientMark matches what clients add to the text that they quote: pictures and link targets.
-	clientMark = pattern(pictureMarks + `|<(?:https?:|mailto:|tel:|[^<>\s@]+@)[^<>\s]*>`)
+	clientMark = lazyregexp.New(pictureMarks + `|<(?:https?:|mailto:|tel:|[^<>\s@]+@)[^<>\s]*>`)
 )
 
 // minDistinctive is the length from which a fingerprint does not occur in a thread by chance.

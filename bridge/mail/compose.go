@@ -13,14 +13,18 @@ import (
 	"strings"
 	"time"
 	"unicode/utf8"
+
+	"refdesk/bridge/mail/internal/mailtext"
+	"refdesk/bridge/mail/mimeparse"
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // Draft describes an outgoing message completely, so that it yields the same bytes on any node at
 // any time.
 type Draft struct {
-	From      Address
-	ReplyTo   Address // zero: none
-	To, Cc    []Address
+	From      mimeparse.Address
+	ReplyTo   mimeparse.Address // zero: none
+	To, Cc    []mimeparse.Address
 	Subject   string // of the thread, with or without "Re:" and tag
 	Reply     bool   // prefix the subject with "Re:"
 	Tag       uint64 // the ticket for [#57] in the subject; 0: none
@@ -67,12 +71,12 @@ const (
 )
 
 var (
-	composedID      = pattern(`^<[^<>\s@]{1,400}@[^<>\s@]{1,255}>$`)
-	boundaryOK      = pattern(`^[0-9A-Za-z]{8,60}$`)
-	addrOK          = pattern(`^([^\s<>()\[\]\\,;:@"]|\\x\{[[:xdigit:]]{2}\}){1,128}@[^\s<>()\[\]\\,;:@"]{1,255}$`)
-	replyWord       = pattern(`(?i)^\s*((re|aw|antw|sv|vs|ref|rif|odp|ynt|res|enc|回复|回覆|答复|返信|rv|tr|wg|fw|fwd)\s*(\[\d+\]|\(\d+\))?\s*[:：]\s*)+`)
-	nonAlphanumeric = pattern(`[^0-9A-Za-z]`)
-	anyTag          = pattern(`\s*\[#\d{1,19}\]`)
+	composedID      = lazyregexp.New(`^<[^<>\s@]{1,400}@[^<>\s@]{1,255}>$`)
+	boundaryOK      = lazyregexp.New(`^[0-9A-Za-z]{8,60}$`)
+	addrOK          = lazyregexp.New(`^([^\s<>()\[\]\\,;:@"]|\\x\{[[:xdigit:]]{2}\}){1,128}@[^\s<>()\[\]\\,;:@"]{1,255}$`)
+	replyWord       = lazyregexp.New(`(?i)^\s*((re|aw|antw|sv|vs|ref|rif|odp|ynt|res|enc|回复|回覆|答复|返信|rv|tr|wg|fw|fwd)\s*(\[\d+\]|\(\d+\))?\s*[:：]\s*)+`)
+	nonAlphanumeric = lazyregexp.New(`[^0-9A-Za-z]`)
+	anyTag          = lazyregexp.New(`\s*\[#\d{1,19}\]`)
 )
 
 // Compose encodes a draft with CRLF line endings. It rejects invalid drafts, such as one without
@@ -117,7 +121,7 @@ func (w *composer) file(f File) {
 	}
 
 	w.field("Content-Type", kind)
-	w.field("Content-Disposition", mime.FormatMediaType(disposition, map[string]string{"filename": oneLine(f.Name)}))
+	w.field("Content-Disposition", mime.FormatMediaType(disposition, map[string]string{"filename": mailtext.OneLine(f.Name)}))
 	w.field("Content-Transfer-Encoding", "base64")
 	w.b.WriteString("\r\n")
 	const line = 57 // bytes that make 76 characters (RFC 2045 §6.8)
@@ -157,7 +161,7 @@ func (d Draft) check() error {
 		errs = append(errs, errors.New("no recipient"))
 	}
 
-	all := slices.Concat([]Address{d.From}, d.To, d.Cc)
+	all := slices.Concat([]mimeparse.Address{d.From}, d.To, d.Cc)
 	if d.ReplyTo.Addr != "" {
 		all = append(all, d.ReplyTo)
 	}
@@ -186,7 +190,7 @@ func (d Draft) check() error {
 
 // IsSendableAddress reports whether an address, as returned by StoredAddress, is valid in a header.
 func IsSendableAddress(addr string) bool {
-	return addrOK().MatchString(addr) && utf8.ValidString(addr) && oneLine(addr) == addr
+	return addrOK().MatchString(addr) && utf8.ValidString(addr) && mailtext.OneLine(addr) == addr
 }
 
 type composer struct{ b bytes.Buffer }
@@ -226,7 +230,7 @@ func (w *composer) head(d Draft) {
 	}
 
 	w.field("X-Refdesk-Hop", strconv.Itoa(max(0, d.Hop)))
-	if id := clip(nonAlphanumeric().ReplaceAllString(d.Instance, ""), 64); id != "" {
+	if id := mailtext.Clip(nonAlphanumeric().ReplaceAllString(d.Instance, ""), 64); id != "" {
 		w.field("X-Refdesk-Instance", id)
 	}
 	w.field("MIME-Version", "1.0")
@@ -236,7 +240,7 @@ func (w *composer) head(d Draft) {
 func (w *composer) field(name, value string) { fmt.Fprintf(&w.b, "%s: %s\r\n", name, value) }
 
 // list writes an address list, one address per line.
-func (w *composer) list(name string, all []Address) {
+func (w *composer) list(name string, all []mimeparse.Address) {
 	if len(all) == 0 {
 		return
 	}
@@ -249,14 +253,14 @@ func (w *composer) list(name string, all []Address) {
 
 // formatMailbox formats a name and address. It omits a name that contains @, which could spoof an
 // address.
-func formatMailbox(a Address) string {
-	a.Addr = WireAddress(a.Addr)
+func formatMailbox(a mimeparse.Address) string {
+	a.Addr = mimeparse.WireAddress(a.Addr)
 	name := headerText(a.Name)
 	switch {
 	case name == "" || strings.Contains(name, "@"):
 		return a.Addr
-	case isASCII(name):
-		return quoteString(name) + " <" + a.Addr + ">"
+	case mailtext.IsASCII(name):
+		return mimeparse.QuoteString(name) + " <" + a.Addr + ">"
 	}
 
 	// Use B encoding, because Q allows characters that are special in a phrase (RFC 2047 §5).
@@ -264,12 +268,14 @@ func formatMailbox(a Address) string {
 }
 
 // headerText removes line breaks, control and bidi characters, and truncates to 200 characters.
-func headerText(s string) string { return clip(oneLine(strings.ToValidUTF8(s, "")), 200) }
+func headerText(s string) string {
+	return mailtext.Clip(mailtext.OneLine(strings.ToValidUTF8(s, "")), 200)
+}
 
 // encodeText folds an unstructured field value, using encoded words (RFC 2047 §2) unless it is
 // ASCII.
 func encodeText(s string, used int) string {
-	if isASCII(s) {
+	if mailtext.IsASCII(s) {
 		return fold(strings.ReplaceAll(s, "=?", "= ?"), used) // so that it is not parsed as an encoded word
 	}
 	return foldEncodedWords(mime.QEncoding.Encode("utf-8", s))
@@ -312,7 +318,7 @@ func subject(d Draft) string {
 	s = strings.TrimSpace(s)
 	if d.Tag != 0 {
 		tag := fmt.Sprintf("[#%d]", d.Tag)
-		s = strings.TrimSpace(clip(s, 200-len(tag)-1)) + " " + tag
+		s = strings.TrimSpace(mailtext.Clip(s, 200-len(tag)-1)) + " " + tag
 	}
 	return strings.TrimSpace(s)
 }
@@ -322,7 +328,7 @@ func subject(d Draft) string {
 func references(ids []string, inReplyTo string) []string {
 	var good []string
 	for _, id := range append(slices.Clone(ids), inReplyTo) {
-		valid := composedID().MatchString(id) && len(id) <= 400 && isASCII(id) && oneLine(id) == id
+		valid := composedID().MatchString(id) && len(id) <= 400 && mailtext.IsASCII(id) && mailtext.OneLine(id) == id
 		if valid && (len(good) == 0 || good[len(good)-1] != id) {
 			good = append(good, id)
 		}

@@ -9,11 +9,13 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"refdesk/bridge/mail/mimeparse"
 )
 
 func TestComposeEmbedsPictures(t *testing.T) {
 	d := Draft{
-		From: Address{Addr: "help@desk.test"}, To: []Address{{Addr: "mia@patron.test"}},
+		From: mimeparse.Address{Addr: "help@desk.test"}, To: []mimeparse.Address{{Addr: "mia@patron.test"}},
 		Date: time.Unix(1e9, 0), MessageID: "<1@desk.test>", Boundary: "boundary", Text: "[picture: map.png]",
 		Files: []File{
 			{Name: "guide.pdf", Type: "application/pdf", Data: []byte("%PDF")},

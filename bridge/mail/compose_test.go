@@ -17,13 +17,16 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
+
+	"refdesk/bridge/mail/internal/mailtext"
+	"refdesk/bridge/mail/mimeparse"
 )
 
 func testDraft() Draft {
 	return Draft{
-		From:       Address{"Main Library", "help@library.example"},
-		ReplyTo:    Address{"", "help+t57.abc@library.example"},
-		To:         []Address{{"Ann Lée", "ann@reader.example"}},
+		From:       mimeparse.Address{Name: "Main Library", Addr: "help@library.example"},
+		ReplyTo:    mimeparse.Address{Name: "", Addr: "help+t57.abc@library.example"},
+		To:         []mimeparse.Address{{Name: "Ann Lée", Addr: "ann@reader.example"}},
 		Subject:    "AW: Renewal [#57]",
 		Reply:      true,
 		Tag:        57,
@@ -188,7 +191,7 @@ func TestComposeIsSafe(t *testing.T) {
 		}
 
 		for l := range strings.SplitSeq(string(b), "\r\n") {
-			if len(l) > 998 || strings.ContainsAny(l, "\r\n\x00") || !isASCII(l) {
+			if len(l) > 998 || strings.ContainsAny(l, "\r\n\x00") || !mailtext.IsASCII(l) {
 				t.Fatalf("line %q", l)
 			}
 		}
@@ -232,7 +235,7 @@ func TestFlowedRoundTrip(t *testing.T) {
 			para = "x" + para
 		}
 
-		got := strings.TrimRight(unflow(flow(para+"\n\nend", 0), false), "\n")
+		got := Parse(t.Context(), strings.NewReader("Content-Type: text/plain; format=flowed\n\n"+flow(para+"\n\nend", 0))).Text
 		if got != para+"\n\nend" {
 			t.Fatalf("got %q, want %q", got, para)
 		}

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"refdesk/bridge/mail"
+	"refdesk/bridge/mail/mimeparse"
 	"refdesk/bridge/mailtest"
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lib/testenv"
@@ -205,7 +206,7 @@ func TestEditedQuotesKeepNewText(t *testing.T) {
 }
 
 func TestAttachmentIsFlaggedAfterOneWasRemoved(t *testing.T) {
-	m := &mail.Message{Text: "Again", Attachments: []mail.Attachment{{Name: "passport.pdf"}}}
+	m := &mail.Message{Text: "Again", Attachments: []mimeparse.Attachment{{Name: "passport.pdf"}}}
 	thread := redactedThread("Hello")
 	for _, thread.Removals.Files = range []bool{false, true} {
 		if got := m.ReplyContent(thread).MayRepeat; got != thread.Removals.Files {

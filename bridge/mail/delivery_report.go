@@ -8,7 +8,10 @@ import (
 	"slices"
 	"strings"
 
+	"refdesk/bridge/mail/internal/mailtext"
+	"refdesk/bridge/mail/mimeparse"
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // Recipient holds the per-recipient fields of a DSN.
@@ -34,25 +37,25 @@ func (r Recipient) IsHardBounce() bool {
 
 // parseReport classifies a DSN (RFC 3464), MDN (RFC 8098) or feedback report (RFC 5965).
 func parseReport(m *Message, own OwnIdentity) (Verdict, bool) {
-	if m.root.value != "multipart/report" && !fromDaemon(m) {
+	if m.ContentType.Value != "multipart/report" && !fromDaemon(m) {
 		return Verdict{}, false
 	}
 
 	v := Verdict{ReturnedID: returnedID(m), Out: bouncedMailID(m, own)}
-	kind := strings.ToLower(m.root.params["report-type"])
-	lower := strings.ToLower(m.report)
+	kind := strings.ToLower(m.ContentType.Params["report-type"])
+	lower := strings.ToLower(m.Report)
 	switch {
 	case kind == "disposition-notification":
 		v.Kind = desk.MailOpened
 	case kind == "feedback-report", strings.Contains(lower, "feedback-type:"):
 		v.Kind = desk.MailComplaint
-		if to := parseHeader([]byte(strings.TrimSpace(m.report))).Raw("Original-Rcpt-To"); to != "" {
+		if to := mimeparse.ParseHeader([]byte(strings.TrimSpace(m.Report))).Raw("Original-Rcpt-To"); to != "" {
 			v.Recipients = []Recipient{{Address: stripType(to)}}
 		}
 	case strings.Contains("\n"+lower, "\ndisposition:"):
 		v.Kind = desk.MailOpened
 	default:
-		v.Recipients = deliveryStatus(m.report)
+		v.Recipients = deliveryStatus(m.Report)
 		v.deriveKind()
 	}
 
@@ -83,13 +86,13 @@ func deliveryStatus(s string) []Recipient {
 	const limit = 200
 	var all []Recipient
 	for group := range strings.SplitSeq(strings.ReplaceAll(s, "\r\n", "\n"), "\n\n") {
-		h := parseHeader([]byte(strings.TrimLeft(group, "\n")))
+		h := mimeparse.ParseHeader([]byte(strings.TrimLeft(group, "\n")))
 		to := cmp.Or(h.Raw("Final-Recipient"), h.Raw("Original-Recipient"), h.Raw("X-Actual-Recipient"))
 		r := Recipient{
 			Address:    stripType(to),
-			Action:     firstWord(h.Raw("Action")),
+			Action:     mailtext.FirstWord(h.Raw("Action")),
 			Status:     statusCode(h.Raw("Status")),
-			Diagnostic: clip(oneLine(toUTF8(stripType(h.Raw("Diagnostic-Code")))), 500),
+			Diagnostic: mailtext.Clip(mailtext.OneLine(mimeparse.ToUTF8(stripType(h.Raw("Diagnostic-Code")))), 500),
 		}
 		if r.Action == "" && r.Status == "" {
 			continue
@@ -109,15 +112,15 @@ func stripType(s string) string {
 	if _, after, ok := strings.Cut(s, ";"); ok {
 		s = after
 	}
-	return strings.Trim(oneLine(toUTF8(s)), "<> ")
+	return strings.Trim(mailtext.OneLine(mimeparse.ToUTF8(s)), "<> ")
 }
 
-var status = pattern(`\b[245]\.\d{1,3}\.\d{1,3}\b`)
+var status = lazyregexp.New(`\b[245]\.\d{1,3}\.\d{1,3}\b`)
 
 func statusCode(s string) string { return status().FindString(s) }
 
 func returnedID(m *Message) string {
-	if ids := messageIDs(m.returned.All("Message-ID")); len(ids) > 0 {
+	if ids := mimeparse.MessageIDs(m.Returned.All("Message-ID")); len(ids) > 0 {
 		return ids[0]
 	}
 	return ""
@@ -185,7 +188,7 @@ func parseSESReport(text string) (Verdict, bool) {
 			Address:    r.EmailAddress,
 			Action:     strings.ToLower(r.Action),
 			Status:     r.Status,
-			Diagnostic: clip(oneLine(r.DiagnosticCode), 500),
+			Diagnostic: mailtext.Clip(mailtext.OneLine(r.DiagnosticCode), 500),
 		})
 	}
 	return v, true

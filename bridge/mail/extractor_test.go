@@ -4,6 +4,7 @@ package mail
 
 import (
 	"bytes"
+	"encoding/base64"
 	"errors"
 	"fmt"
 	"io"
@@ -31,7 +32,7 @@ func newAlbum(pictures, size int) *album {
 	var raw strings.Builder
 	raw.WriteString("Content-Type: multipart/mixed; boundary=b\n\n")
 	for i := range pictures {
-		raw.WriteString("--b\nContent-Type: image/jpeg\nContent-Transfer-Encoding: base64\n\n" + wrapped(a.picture(i)))
+		raw.WriteString("--b\nContent-Type: image/jpeg\nContent-Transfer-Encoding: base64\n\n" + base64.StdEncoding.EncodeToString(a.picture(i)) + "\n")
 	}
 	a.raw = raw.String() + "--b--\n"
 	return a

@@ -5,6 +5,8 @@ package mail
 import (
 	"strings"
 	"testing"
+
+	"refdesk/bridge/mail/mimeparse"
 )
 
 // FuzzWriter checks that the author extracted from a form or forward is empty or contains an @.
@@ -14,7 +16,7 @@ func FuzzWriter(f *testing.F) {
 	f.Fuzz(func(t *testing.T, text, subject string) {
 		m := &Message{Text: text, Subject: subject}
 		typed, _ := m.FormSubmission()
-		for _, who := range []Address{typed, m.ForwardedFrom()} {
+		for _, who := range []mimeparse.Address{typed, m.ForwardedFrom()} {
 			if who.Addr != "" && !strings.Contains(who.Addr, "@") {
 				t.Errorf("%q names %q", text, who.Addr)
 			}

@@ -3,9 +3,12 @@
 package mail
 
 import (
-	"fmt"
+	"bytes"
+	"mime/quotedprintable"
 	"strings"
 	"unicode/utf8"
+
+	"refdesk/bridge/mail/internal/mailtext"
 )
 
 // flow encodes text as format=flowed (RFC 3676 §4), with soft breaks at 72 characters so that
@@ -13,7 +16,7 @@ import (
 // lines are never quotes.
 func flow(s string, literalLines int) string {
 	var b strings.Builder
-	for i, l := range strings.Split(strings.TrimRight(clean(s), "\n"), "\n") {
+	for i, l := range strings.Split(strings.TrimRight(mailtext.Clean(s), "\n"), "\n") {
 		if l != "-- " {
 			l = strings.TrimRight(l, " \t")
 		}
@@ -63,39 +66,11 @@ func spaceStuff(l string) string {
 	return l
 }
 
-// quotedPrintable encodes text (RFC 2045 §6.7): lines of at most 76 characters, CRLF.
+// quotedPrintable encodes text (RFC 2045 §6.7): lines of at most 76 characters, each ending in CRLF.
 func quotedPrintable(s string) []byte {
-	var out []byte
-	for l := range strings.SplitSeq(strings.TrimSuffix(s, "\n"), "\n") {
-		n := 0
-		for i := 0; i < len(l); i++ {
-			c := l[i]
-			plain := (c >= '!' && c <= '~' && c != '=') || ((c == ' ' || c == '\t') && i+1 < len(l))
-
-			// Escape a leading "From " or dot, which can be mangled in transit.
-			if i == 0 && (c == '.' || strings.HasPrefix(l, "From ")) {
-				plain = false
-			}
-
-			width := 3
-			if plain {
-				width = 1
-			}
-			if n+width > 75 {
-				out = append(out, "=\r\n"...)
-				n = 0
-			}
-
-			if plain {
-				out = append(out, c)
-			} else {
-				out = fmt.Appendf(out, "=%02X", c)
-			}
-			n += width
-		}
-
-		out = append(out, "\r\n"...)
-	}
-
-	return out
+	var out bytes.Buffer
+	w := quotedprintable.NewWriter(&out)
+	_, _ = w.Write([]byte(strings.TrimSuffix(s, "\n") + "\n")) // a bytes.Buffer never fails
+	_ = w.Close()
+	return out.Bytes()
 }

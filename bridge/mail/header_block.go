@@ -4,18 +4,21 @@ package mail
 
 import (
 	"strings"
+
+	"refdesk/bridge/mail/internal/mailtext"
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 var (
-	labelLine = pattern(`^[\s*_>|]*([\p{L}][\p{L}' ’-]{0,24}?)[\s*_]*[:：][\s*_]*`)
+	labelLine = lazyregexp.New(`^[\s*_>|]*([\p{L}][\p{L}' ’-]{0,24}?)[\s*_]*[:：][\s*_]*`)
 	// A horizontal rule, as found above a header block or a mailing list footer.
-	horizontalRule = pattern(`^[\s*>]*([_=*~#-])[_=*~# -]{8,}$`)
+	horizontalRule = lazyregexp.New(`^[\s*>]*([_=*~#-])[_=*~# -]{8,}$`)
 	// Any text between dashes.
-	dashed = pattern(`^[\s*>]*-{3,}\s*\p{L}[^-\n]{2,60}[\s*]*-{3,}[\s*]*$`)
+	dashed = lazyregexp.New(`^[\s*>]*-{3,}\s*\p{L}[^-\n]{2,60}[\s*]*-{3,}[\s*]*$`)
 )
 
 func labelOf(text string) (l label, value string) {
-	start := clip(text, 200)
+	start := mailtext.Clip(text, 200)
 	if !strings.ContainsAny(start, ":：") {
 		return labelNone, ""
 	}
@@ -64,7 +67,7 @@ func headerBlock(lines []line, i int, afterSeparator bool) (end int, ok bool) {
 		wrapped, empty = 0, 0
 		end = j + 1
 		address = address || ((l == labelFrom || l == labelTo || l == labelCc) && strings.Contains(value, "@"))
-		dated = dated || (l == labelDate && hasTime().MatchString(clip(value, 200)))
+		dated = dated || (l == labelDate && hasTime().MatchString(mailtext.Clip(value, 200)))
 	}
 
 	n := 0

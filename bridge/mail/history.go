@@ -10,10 +10,11 @@ import (
 	"unicode"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // inBrackets matches the link targets and image placeholders that clients add when quoting.
-var inBrackets = pattern(`<[^<>]*>|\[(cid|picture|image):?[^\[\]]*\]`)
+var inBrackets = lazyregexp.New(`<[^<>]*>|\[(cid|picture|image):?[^\[\]]*\]`)
 
 // lettersOf reduces s to lower-case letters and digits, which survive quoting unchanged.
 func lettersOf(s string) string {

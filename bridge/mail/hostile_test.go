@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"refdesk/bridge/mail/mimeparse"
 )
 
 // hostileMessages returns messages of about size bytes that are built to be expensive, by name.
@@ -71,7 +73,7 @@ func BenchmarkHostile(b *testing.B) {
 				for b.Loop() {
 					m := Parse(b.Context(), strings.NewReader(raw))
 					Classify(m, OwnIdentity{})
-					Authenticate(m, AuthTrust{})
+					mimeparse.Authenticate(&m.Message, mimeparse.AuthTrust{})
 					m.FormSubmission()
 					m.ForwardedFrom()
 					m.QuotedAuthors()

@@ -3,7 +3,6 @@
 package mail
 
 import (
-	"bytes"
 	"io"
 	"iter"
 	"slices"
@@ -13,6 +12,9 @@ import (
 
 	"golang.org/x/net/html"
 	"golang.org/x/net/html/atom"
+
+	"refdesk/bridge/mail/internal/mailtext"
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // line is the unit of quote detection. Plain text and HTML are both converted to lines, so that the
@@ -144,7 +146,7 @@ func render(s string) *renderer {
 
 // normaliseSpaces converts Unicode spaces to ASCII, and removes bidi and zero-width characters.
 func normaliseSpaces(s string) string {
-	if isASCII(s) {
+	if mailtext.IsASCII(s) {
 		return s
 	}
 	return strings.Map(func(r rune) rune {
@@ -181,7 +183,7 @@ func (r *renderer) text(s string) {
 	if r.skip > 0 || s == "" {
 		return
 	}
-	s = clean(s)
+	s = mailtext.Clean(s)
 	r.linkText.WriteString(s)
 	r.coloured = r.coloured || (r.colouring > 0 && strings.TrimSpace(s) != "")
 
@@ -486,7 +488,7 @@ func checkboxMark(t html.Token) string {
 }
 
 // noMargin matches styles with a zero vertical margin.
-var noMargin = pattern(`(^|;)\s*margin(-(top|bottom):\s*0|:\s*0[a-z%.0]*(\s+\S+(\s+0[a-z%.0]*(\s+\S+)?)?)?\s*(;|!|$))`)
+var noMargin = lazyregexp.New(`(^|;)\s*margin(-(top|bottom):\s*0|:\s*0[a-z%.0]*(\s+\S+(\s+0[a-z%.0]*(\s+\S+)?)?)?\s*(;|!|$))`)
 
 // hasMargin reports whether an element has a vertical margin. Several clients make each line a
 // paragraph without one.
@@ -537,20 +539,9 @@ func intAttr(t html.Token, name string) (int, bool) {
 	return int(n), err == nil
 }
 
-var metaLabel = pattern(`(?i)<meta[^>]{0,200}charset\s*=\s*["']?\s*([a-z0-9_:.-]{2,40})`)
-
-var redOrGreen = pattern(`(?i)^#?(red|ff0000|c00000|00b050|green);|(^|;)\s*color:\s*(red|#ff0000|#f00|#c00000|#00b050|green|rgb\(255, ?0, ?0\)|rgb\(192, ?0, ?0\)|rgb\(0, ?176, ?80\))`)
+var redOrGreen = lazyregexp.New(`(?i)^#?(red|ff0000|c00000|00b050|green);|(^|;)\s*color:\s*(red|#ff0000|#f00|#c00000|#00b050|green|rgb\(255, ?0, ?0\)|rgb\(192, ?0, ?0\)|rgb\(0, ?176, ?80\))`)
 
 // coloured reports whether an element's text is red or green, the usual colours of inline replies.
 func coloured(t html.Token) bool {
 	return len(t.Attr) > 0 && redOrGreen().MatchString(attr(t, "color")+";"+attr(t, "style"))
-}
-
-// metaCharset returns the charset declared in a <meta> tag, or "".
-func metaCharset(b []byte) string {
-	b = b[:min(len(b), 4096)]
-	if m := metaLabel().FindSubmatch(bytes.ToLower(b)); m != nil && string(m[1]) != "utf-16" && string(m[1]) != "unicode" {
-		return string(m[1])
-	}
-	return ""
 }

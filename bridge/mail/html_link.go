@@ -4,13 +4,16 @@ package mail
 
 import (
 	"strings"
+
+	"refdesk/bridge/mail/internal/mailtext"
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // maxURLLength is the length of the longest link target that is shown.
 const maxURLLength = 2000
 
 // locator matches the link targets that are worth keeping as text.
-var locator = pattern(`(?i)^(https?|s?ftp|file|smb|tel|mailto):`)
+var locator = lazyregexp.New(`(?i)^(https?|s?ftp|file|smb|tel|mailto):`)
 
 // link appends " <target>" after a link's text, unless the text already contains the target. It leaves
 // out the links that Gmail adds to a quote, which would make the quote differ from the original.
@@ -27,7 +30,7 @@ func (r *renderer) link(target string) {
 	}
 
 	if (label == "" || linkTarget(target) == "") && !quoted && locator().MatchString(target) {
-		r.omitted = append(r.omitted, clip(oneLine(target), maxURLLength))
+		r.omitted = append(r.omitted, mailtext.Clip(mailtext.OneLine(target), maxURLLength))
 	}
 	if label == "" {
 		return
@@ -55,7 +58,7 @@ func linkTarget(href string) string {
 			return -1
 		}
 		return c
-	}, clean(href)))
+	}, mailtext.Clean(href)))
 
 	scheme, rest, ok := strings.Cut(href, ":")
 	scheme = strings.ToLower(scheme)

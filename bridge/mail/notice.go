@@ -5,6 +5,8 @@ package mail
 import (
 	"strings"
 	"unicode/utf8"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // Patterns for footers added by organisations, virus scanners and mailing lists. Legal disclaimers
@@ -27,15 +29,15 @@ var (
 	aboutScans = anyOf("vir", "vír", "wirus", "вирус", "вірус", "ιού", "scan", "threat", "malware", "clean", "detection engine", "eset", "database")
 	aboutPrint = anyOf("environment", "umwelt", "environnement", "planète", "ambiente", "milieu", "milj", "ympäristö", "środowisk", "prostředí", "környezet", "registered", "because you are subscribed", "unsubscribe", "view this discussion")
 
-	scanned = pattern(`(?i)virus[- ]?free|virenfrei|frei von viren|sans virus|absence de virus|libre de virus|senza virus|priv[oa] di virus|virusvrij|livre de vírus|virusfri|fri från virus|voln?\p{L}* od wirusów|bez virů|bez vírusov|vírusmentes|fără viruși|без вирусов|не содержит вирусов|virüs bulunm|` +
+	scanned = lazyregexp.New(`(?i)virus[- ]?free|virenfrei|frei von viren|sans virus|absence de virus|libre de virus|senza virus|priv[oa] di virus|virusvrij|livre de vírus|virusfri|fri från virus|voln?\p{L}* od wirusów|bez virů|bez vírusov|vírusmentes|fără viruși|без вирусов|не содержит вирусов|virüs bulunm|` +
 		`believed to be clean|detection engine|(virus|signature) database|(scanned|checked|geprüft|überprüft|gescannt|vérifié\p{L}*|analysé\p{L}*|analizado|escaneado|controllat[oa]|analizzat[oa]|scansionat[oa]|verificado|gecontroleerd|gescand|kontrollera\p{L}*|kontrolleret|kontrollert|scannet|skannet|tarkist\p{L}*|sprawdzon\p{L}*|przeskanowan\p{L}*|zkontrolov\p{L}*|skontrolov\p{L}*|ellenőriz\p{L}*|verificat|scanat|проверен\p{L}*|перевірен\p{L}*|taran\p{L}*|ελέγχ\p{L}*)[^?]{0,80}` +
 		`(vir(us|en)\p{L}{0,3}|vírus|wirus\p{L}*|вирус\p{L}*|вірус\p{L}*|ιούς|threats|malware|content by|antivir\p{L}*|mailscanner|security)|(vir(us|en)|vírus|wirus|вирус|вірус)\p{L}*[^?]{0,80}(scanned|checked|geprüft|überprüft|vérifié\p{L}*|kontrolliert|controllat[oa]|gecontroleerd|sprawdzon\p{L}*|zkontrolov\p{L}*|проверен\p{L}*|ellenőriz\p{L}*)`)
-	scanner = pattern(`(?i)\b(avast|avg|norton|kaspersky|eset|nod32|mailscanner|mimecast|messagelabs|symantec|sophos|mcafee|barracuda|bitdefender|f-secure|clamav|forcepoint|websense|proofpoint|trend micro|dr\.?web|avira|mailcleaner|hornetsecurity|spamtitan|g data)\b`)
+	scanner = lazyregexp.New(`(?i)\b(avast|avg|norton|kaspersky|eset|nod32|mailscanner|mimecast|messagelabs|symantec|sophos|mcafee|barracuda|bitdefender|f-secure|clamav|forcepoint|websense|proofpoint|trend micro|dr\.?web|avira|mailcleaner|hornetsecurity|spamtitan|g data)\b`)
 	// Requests to save paper, company registration details, and unsubscribe instructions.
-	smallPrint = pattern(`(?i)(environment|umwelt|environnement|planète|medio ambiente|ambiente|meio ambiente|milieu|miljö\p{L}*|miljøet|ympäristö\p{L}*|środowisk\p{L}*|prostředí|környezet\p{L}*)[^?]{0,40}(before|bevor|avant|antes|prima|voor|innan|før|ennen|zanim|než|mielőtt)[^?]{0,40}(print|druck|imprim|stamp|afdruk|skriv|tulost|druk|tisk|nyomtat)` +
+	smallPrint = lazyregexp.New(`(?i)(environment|umwelt|environnement|planète|medio ambiente|ambiente|meio ambiente|milieu|miljö\p{L}*|miljøet|ympäristö\p{L}*|środowisk\p{L}*|prostředí|környezet\p{L}*)[^?]{0,40}(before|bevor|avant|antes|prima|voor|innan|før|ennen|zanim|než|mielőtt)[^?]{0,40}(print|druck|imprim|stamp|afdruk|skriv|tulost|druk|tisk|nyomtat)` +
 		`|(before|bevor|avant|antes|prima|voor\p{L}*|innan|før|ennen|zanim|než|mielőtt)[^?]{0,40}(print|druck|imprim|stamp|afdruk|skriv|tulost|druk|tisk|nyomtat)[^?]{0,60}(environment|umwelt|environnement|planète|ambiente|milieu|miljö|miljø|ympäristö|środowisk|prostředí|környezet)` +
 		`|charitable body, registered|registered (charity|in (england|scotland|wales|ireland))|registered office|you received this message because you are subscribed|to unsubscribe from this (group|list)|view this discussion (on the web )?(visit|at)`)
-	noticeTitle = pattern(`(?i)^[\s*_=-]*(legal )?(disclaimer|notice|confidentiality( notice)?|confidentiality and disclaimer|important( notice)?|haftungsausschluss|rechtlicher hinweis|hinweis|vertraulichkeitshinweis|avis( de confidentialité| important)?|aviso( legal| de confidencialidad\p{L}*)?|avviso( di riservatezza)?|vertrouwelijkheid|klauzula poufności)[\s*_:=.-]*$`)
+	noticeTitle = lazyregexp.New(`(?i)^[\s*_=-]*(legal )?(disclaimer|notice|confidentiality( notice)?|confidentiality and disclaimer|important( notice)?|haftungsausschluss|rechtlicher hinweis|hinweis|vertraulichkeitshinweis|avis( de confidentialité| important)?|aviso( legal| de confidencialidad\p{L}*)?|avviso( di riservatezza)?|vertrouwelijkheid|klauzula poufności)[\s*_:=.-]*$`)
 )
 
 // anyOf returns a function that reports whether lower-case text contains any of the substrings.

@@ -2,7 +2,12 @@
 
 package mail
 
-import "slices"
+import (
+	"slices"
+
+	"refdesk/bridge/mail/internal/mailtext"
+	"refdesk/bridge/mail/mimeparse"
+)
 
 // OwnCopyKind is what an email in a Sent folder is to the desk.
 type OwnCopyKind string
@@ -27,7 +32,7 @@ func (m *Message) OwnCopy(instance string) (kind OwnCopyKind, messageID string) 
 
 	messageID = m.MessageID
 	fromDesk := instance != "" && m.Header.Raw("X-Refdesk-Instance") == instance
-	original := messageIDs(m.Header.All("X-Microsoft-Original-Message-ID")) // Outlook.com replaces ours
+	original := mimeparse.MessageIDs(m.Header.All("X-Microsoft-Original-Message-ID")) // Outlook.com replaces ours
 	if fromDesk && len(original) > 0 {
 		messageID = original[0]
 	}
@@ -35,7 +40,7 @@ func (m *Message) OwnCopy(instance string) (kind OwnCopyKind, messageID string) 
 	switch {
 	case ownID().MatchString(messageID):
 		return TicketCopy, messageID
-	case fromDesk && firstWord(m.Header.Raw("Auto-Submitted")) == "auto-generated":
+	case fromDesk && mailtext.FirstWord(m.Header.Raw("Auto-Submitted")) == "auto-generated":
 		return NoticeCopy, messageID
 	}
 	return NotOwnCopy, ""

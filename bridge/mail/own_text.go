@@ -9,6 +9,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/cluster/lib/safelink"
 )
 
@@ -71,7 +72,7 @@ func newQuoteMatcher(c *comparison) *quoteMatcher {
 }
 
 // sentenceTerminator does not match the number of a list item.
-var sentenceTerminator = pattern(`(?:[^\d\s]\.+|[?!؟]+)["'”’)]*\s+|[。？！]+`)
+var sentenceTerminator = lazyregexp.New(`(?:[^\d\s]\.+|[?!؟]+)["'”’)]*\s+|[。？！]+`)
 
 // splitSentences splits a line into sentences, each with the space after it.
 func splitSentences(text string) (sentences []string) {

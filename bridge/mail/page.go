@@ -9,6 +9,8 @@ import (
 
 	"golang.org/x/net/html"
 	"golang.org/x/net/html/atom"
+
+	"refdesk/bridge/mail/internal/mailtext"
 )
 
 // Page is a message rendered as safe HTML. It is rebuilt from an allowlist of tags, keeps only
@@ -77,7 +79,7 @@ func (w *pageWriter) run(s string) {
 	for t := range tokens(s) {
 		switch t.Type {
 		case html.TextToken:
-			w.write(html.EscapeString(clean(t.Data)))
+			w.write(html.EscapeString(mailtext.Clean(t.Data)))
 		case html.StartTagToken, html.SelfClosingTagToken:
 			w.start(t)
 		case html.EndTagToken:
@@ -237,7 +239,7 @@ func (w *pageWriter) image(t html.Token) {
 		return
 	}
 
-	alt := clip(oneLine(attr(t, "alt")), 300)
+	alt := mailtext.Clip(mailtext.OneLine(attr(t, "alt")), 300)
 	if id := pictureID(t); id != "" {
 		if at := w.picture(id); at != "" {
 			fmt.Fprintf(&w.b, `<img src="%s" alt="%s">`, html.EscapeString(at), html.EscapeString(alt))

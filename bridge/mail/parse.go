@@ -3,97 +3,124 @@
 package mail
 
 import (
+	"bytes"
 	"context"
-	"errors"
 	"io"
 	"slices"
 	"strings"
+
+	"refdesk/bridge/mail/mimeparse"
 )
 
 // Parse parses a message. It never fails, and reports errors in Message.Problems instead. Memory
 // use is bounded regardless of the message size.
-func Parse(ctx context.Context, r io.Reader) *Message { return parseAndExtract(ctx, r, nil) }
-
-// parseAndExtract is like Parse, but also copies out attachments if want is not nil.
-func parseAndExtract(ctx context.Context, r io.Reader, want *extraction) *Message {
-	ctx, cancel := context.WithTimeout(ctx, parseTimeout)
-	defer cancel()
-	return (&parser{want: want, limits: outerLimits}).message(ctx, r)
+func Parse(ctx context.Context, r io.Reader) *Message {
+	return parseAndExtract(ctx, r, mimeparse.Discard)
 }
 
-// message reads a whole message.
-func (ps *parser) message(ctx context.Context, r io.Reader) *Message {
-	ps.m = &Message{}
-	ps.run(ctx, r)
-	ps.m.parseFields()
-	return ps.m
+// parseAndExtract is like Parse, but also copies out attachments.
+func parseAndExtract(ctx context.Context, r io.Reader, to mimeparse.Destination) *Message {
+	return newMessage(mimeparse.Parse(ctx, r, to), to)
 }
 
-// run parses with panic recovery, so that a parser bug neither loses the message nor blocks later
-// ones.
-func (ps *parser) run(ctx context.Context, r io.Reader) {
+// newMessage renders a parsed message. to is nil for an attached message, whose pictures in data
+// URLs are not listed.
+func newMessage(parsed *mimeparse.Result, to mimeparse.Destination) *Message {
+	m := &Message{Message: parsed.Message, charsetAssumed: parsed.CharsetAssumed}
+	for _, attached := range parsed.Forwarded {
+		m.Forwarded = append(m.Forwarded, newMessage(attached, nil))
+	}
+
+	if !slices.Contains(m.Problems, mimeparse.ProblemCrash) {
+		m.setBody(parsed, to)
+	}
+	return m
+}
+
+// setBody joins the sections into Text and HTML. It recovers from panics, as the parser does.
+func (m *Message) setBody(parsed *mimeparse.Result, to mimeparse.Destination) {
 	defer func() {
 		if recover() != nil {
-			ps.m.problem(ProblemCrash)
+			m.AddProblem(mimeparse.ProblemCrash)
 		}
 	}()
 
-	ps.s = newSource(ctx, r)
-	ps.entity(partContext{top: true})
-	ps.finish()
-	switch err := ps.s.err; {
-	case err == nil:
-	case errors.Is(err, context.DeadlineExceeded):
-		ps.m.problem(ProblemTime)
-	default:
-		ps.m.problem(ProblemRead)
-	}
-}
-
-// parseFields populates the address, subject, date and ID fields from Header.
-func (m *Message) parseFields() {
-	h := m.Header
-	m.parseAuthor()
-	m.ReplyTo = m.addresses("Reply-To")
-	m.To = m.addresses("To")
-	m.Cc = m.addresses("Cc")
-
-	subject, _ := m.fieldText("Subject")
-	m.Subject = clip(subject, 1000)
-	m.Date = parseDate(h.Raw("Date"))
-
-	if ids := messageIDs(h.All("Message-ID")); len(ids) > 0 {
-		m.MessageID = ids[0]
-	} else if id := strings.Fields(h.Text("Message-ID")); len(id) > 0 {
-		m.MessageID = clip(id[0], 998) // malformed, but still useful for deduplication
-	}
-
-	m.InReplyTo = messageIDs(h.All("In-Reply-To"))
-	m.References = messageIDs(h.All("References"))
-}
-
-func (m *Message) parseAuthor() {
-	m.From = m.addresses("From")
-	if s := m.addresses("Sender"); len(s) > 0 {
-		m.Sender = s[0]
-	}
-}
-
-// FromAddress returns the first address in From, falling back to Sender.
-func (m *Message) FromAddress() Address {
-	for _, a := range m.From {
-		if a.Addr != "" {
-			return a
+	var html, texts, displayed, replaced []string
+	whole := true
+	for _, s := range parsed.Sections {
+		switch {
+		case len(bytes.TrimSpace(s.Plain)) > 0:
+			text, display := chooseAlternative(string(s.Plain), string(s.HTML))
+			if text != strings.TrimRight(string(s.Plain), "\n") {
+				replaced = append(replaced, string(s.Plain))
+			}
+			texts = append(texts, text)
+			displayed = append(displayed, display)
+			whole = whole && s.HasHTML
+		case s.HasHTML:
+			text := htmlText(string(s.HTML))
+			texts = append(texts, text)
+			displayed = append(displayed, text)
+		}
+		if s.HasHTML {
+			html = append(html, string(s.HTML))
 		}
 	}
 
-	if len(m.From) > 0 {
-		return m.From[0]
+	m.replaced = strings.Join(replaced, "\n\n")
+	m.Text = strings.Join(texts, "\n\n")
+	m.HTML = strings.Join(html, "\n")
+	m.HTMLWhole = whole && len(html) > 0
+	if strings.TrimSpace(m.Text) == "" && to != nil {
+		m.useOutlookBody(parsed.Outlook)
 	}
-	return m.Sender
+	if to != nil {
+		m.addDataPictures(to)
+	}
+
+	m.Text = m.namePictures(m.Text)
+	if !slices.Equal(displayed, texts) && !slices.Contains(m.Problems, mimeparse.ProblemText) { // the HTML may be cut off
+		m.display = m.namePictures(strings.Join(displayed, "\n\n"))
+	}
+	if strings.TrimSpace(m.Text) == "" {
+		text, assumed := firstAttachedText(parsed.AttachedTexts)
+		m.Text = text
+		m.charsetAssumed = m.charsetAssumed || assumed
+	}
 }
 
-// OriginalFrom returns the author as recorded by a mailing list that rewrote From.
-func (m *Message) OriginalFrom() []Address {
-	return slices.Concat(m.addresses("X-Original-From"), m.addresses("X-Original-Sender"), m.addresses("X-MailFrom"))
+func (m *Message) useOutlookBody(body mimeparse.OutlookBody) {
+	m.Text = strings.TrimSpace(body.Text)
+	m.charsetAssumed = m.charsetAssumed || body.CharsetAssumed
+	if m.Text == "" && body.HTML != "" {
+		m.Text = htmlText(body.HTML)
+		m.HTML = body.HTML
+		m.HTMLWhole = true
+	}
+}
+
+// firstAttachedText renders the first attachment that has any text.
+func firstAttachedText(attached []mimeparse.AttachedText) (text string, charsetAssumed bool) {
+	for _, a := range attached {
+		switch a.Type {
+		case "text/html":
+			text = htmlText(a.Text)
+		case "text/calendar":
+			text = calendarText(a.Text)
+		default:
+			text = a.Text
+		}
+
+		charsetAssumed = a.CharsetAssumed
+		if text != "" {
+			break
+		}
+	}
+	return text, charsetAssumed
+}
+
+// CharsetAssumed reports whether characters may be wrong in the text, subject or sender of the message
+// or of one that it forwards.
+func (m *Message) CharsetAssumed() bool {
+	return m.charsetAssumed || m.HeaderCharsetAssumed() || slices.ContainsFunc(m.Forwarded, (*Message).CharsetAssumed)
 }

@@ -13,13 +13,16 @@ import (
 
 	"golang.org/x/net/html"
 	"golang.org/x/net/html/atom"
+
+	"refdesk/bridge/mail/mimeparse"
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // maxIconPixels is the declared width or height up to which a picture counts as an icon or a logo.
 const maxIconPixels = 40
 
 // dataPicture matches the start of a picture in a data URL (RFC 2397).
-var dataPicture = pattern(`(?i)^data:(image/(?:png|jpeg|gif|webp));base64,`)
+var dataPicture = lazyregexp.New(`(?i)^data:(image/(?:png|jpeg|gif|webp));base64,`)
 
 // pictureID returns the Content-ID that an img element refers to, or "" for a remote picture. A data
 // URL has an ID derived from its content.
@@ -60,13 +63,13 @@ func (r *renderer) picture(t html.Token) {
 
 // addDataPictures lists the pictures in data URLs as attachments. They come last, and not from
 // attached messages, because stored entries refer to the other attachments by position.
-func (ps *parser) addDataPictures() {
-	if ps.in > 0 || !strings.Contains(ps.m.HTML, "data:") {
+func (m *Message) addDataPictures(to mimeparse.Destination) {
+	if !strings.Contains(m.HTML, "data:") {
 		return
 	}
 
 	seen := map[string]bool{}
-	for t := range tokens(ps.m.HTML) {
+	for t := range tokens(m.HTML) {
 		src := strings.TrimSpace(attr(t, "src"))
 		head := dataPicture().FindStringSubmatch(src)
 		if t.DataAtom != atom.Img || head == nil {
@@ -81,28 +84,28 @@ func (ps *parser) addDataPictures() {
 		}
 		seen[id] = true
 
-		index := len(ps.m.Attachments)
-		if index >= ps.limits.attachments {
-			ps.m.problem(ProblemAttachments)
+		index := len(m.Attachments)
+		if index >= mimeparse.MaxAttachments {
+			m.AddProblem(mimeparse.ProblemAttachments)
 			return
 		}
 
 		kind := strings.ToLower(head[1])
-		_, _ = ps.want.writer(0, index).Write(data) // the extraction records its own errors
-		ps.m.Attachments = append(ps.m.Attachments, Attachment{
-			Name: defaultFileName(index+1, kind), Type: kind, ContentID: id, Inline: true, Size: int64(len(data)),
+		_, _ = to(0, index).Write(data) // the extraction records its own errors
+		m.Attachments = append(m.Attachments, mimeparse.Attachment{
+			Name: mimeparse.DefaultFileName(index+1, kind), Type: kind, ContentID: id, Inline: true, Size: int64(len(data)),
 		})
 	}
 }
 
 // Files returns Attachments with the names that the text's placeholders use. Clients call every pasted
 // picture "image.png", so pictures with a Content-ID are numbered until their names are unique.
-func (m *Message) Files() []Attachment {
+func (m *Message) Files() []mimeparse.Attachment {
 	type scopedName struct {
 		in   int
 		name string
 	}
-	placeable := func(a Attachment) bool { return a.ContentID != "" && strings.HasPrefix(a.Type, "image/") }
+	placeable := func(a mimeparse.Attachment) bool { return a.ContentID != "" && strings.HasPrefix(a.Type, "image/") }
 
 	taken := map[scopedName]bool{}
 	for _, a := range m.Attachments {
@@ -123,7 +126,7 @@ func (m *Message) Files() []Attachment {
 }
 
 // cidPlaceholder matches inline image placeholders, which Outlook also writes in plain text.
-var cidPlaceholder = pattern(`\[cid:([^\[\]\s]{1,300})\]`)
+var cidPlaceholder = lazyregexp.New(`\[cid:([^\[\]\s]{1,300})\]`)
 
 // namePictures replaces cid placeholders with the images' file names.
 func (m *Message) namePictures(text string) string {

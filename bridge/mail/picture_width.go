@@ -9,13 +9,16 @@ import (
 
 	"golang.org/x/net/html"
 	"golang.org/x/net/html/atom"
+
+	"refdesk/bridge/mail/mimeparse"
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 const lengthPattern = `\s*(\d{0,5}\.?\d+)(px|pt|in|cm|mm|)\s*`
 
 var (
-	widthAttribute = pattern(`^` + lengthPattern + `$`)
-	widthProperty  = pattern(`(?:^|;)\s*width\s*:` + lengthPattern + `(?:[;!]|$)`)
+	widthAttribute = lazyregexp.New(`^` + lengthPattern + `$`)
+	widthProperty  = lazyregexp.New(`(?:^|;)\s*width\s*:` + lengthPattern + `(?:[;!]|$)`)
 
 	// pixelsPerUnit has the absolute lengths of CSS.
 	pixelsPerUnit = map[string]float64{"": 1, "px": 1, "pt": 96.0 / 72, "in": 96, "cm": 96 / 2.54, "mm": 96 / 25.4}
@@ -23,7 +26,7 @@ var (
 
 // PictureWidth returns the width in pixels that the HTML states where it first shows an attachment, up
 // to the width at which Compose shows any. It returns 0 if there is none, or it is relative.
-func (m *Message) PictureWidth(a Attachment) int {
+func (m *Message) PictureWidth(a mimeparse.Attachment) int {
 	if a.ContentID == "" {
 		return 0
 	}

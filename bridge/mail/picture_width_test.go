@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"refdesk/bridge/mail"
+	"refdesk/bridge/mail/mimeparse"
 )
 
 func TestPictureWidth(t *testing.T) {
@@ -22,13 +23,13 @@ func TestPictureWidth(t *testing.T) {
 		`style="border-width:2px;line-height:1"`: 0,
 	} {
 		m := &mail.Message{HTML: `<img src="cid:other" width="7"><img src="cid:Icon" ` + attributes + `><img src="cid:icon" width="9">`}
-		if got := m.PictureWidth(mail.Attachment{ContentID: "icon"}); got != want {
+		if got := m.PictureWidth(mimeparse.Attachment{ContentID: "icon"}); got != want {
 			t.Errorf("%s: got %d, want %d", attributes, got, want)
 		}
 	}
 
 	remote := &mail.Message{HTML: `<img src="https://uni.example/logo.png" width="7">`}
-	if got := remote.PictureWidth(mail.Attachment{Name: "scan.png"}); got != 0 {
+	if got := remote.PictureWidth(mimeparse.Attachment{Name: "scan.png"}); got != 0 {
 		t.Errorf("got width %d for a file that is not shown, want 0", got)
 	}
 }

@@ -8,6 +8,8 @@ import (
 
 	"golang.org/x/net/html"
 	"golang.org/x/net/html/atom"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // quoteRole is the role of an HTML element in a client's quote markup.
@@ -22,7 +24,7 @@ const (
 )
 
 // outlookLine matches the border that desktop Outlook draws above a quoted message's header block.
-var outlookLine = pattern(`border-top(-color)?:[^;]*(#e1e1e1|#b5c4df|rgb\(225, ?225, ?225\)|rgb\(181, ?196, ?223\)|rgb\(229, ?229, ?229\))`)
+var outlookLine = lazyregexp.New(`border-top(-color)?:[^;]*(#e1e1e1|#b5c4df|rgb\(225, ?225, ?225\)|rgb\(181, ?196, ?223\)|rgb\(229, ?229, ?229\))`)
 
 // quoteRoleOf recognises the quote markup of common email clients.
 func quoteRoleOf(t html.Token) quoteRole {

@@ -5,13 +5,15 @@ package mail
 import (
 	"slices"
 	"strings"
+
+	"refdesk/bridge/mail/mimeparse"
 )
 
 // QuotedAuthors returns the claimed authors of the messages that m forwards or quotes, from the top down.
 // It never returns their recipients. An author whose From field has no address has only a Name.
-func (m *Message) QuotedAuthors() (authors []Address) {
+func (m *Message) QuotedAuthors() (authors []mimeparse.Address) {
 	if len(m.Forwarded) > 0 {
-		return append([]Address{m.Forwarded[0].FromAddress()}, m.Forwarded[0].QuotedAuthors()...)
+		return append([]mimeparse.Address{m.Forwarded[0].FromAddress()}, m.Forwarded[0].QuotedAuthors()...)
 	}
 
 	lines := textLines(trimmableStart(m.Text))
@@ -24,7 +26,7 @@ func (m *Message) QuotedAuthors() (authors []Address) {
 				end = len(head)
 			}
 
-			if author := authorIn(head[:end]); author != (Address{}) {
+			if author := authorIn(head[:end]); author != (mimeparse.Address{}) {
 				authors = append(authors, author)
 			}
 			head = head[min(end+1, len(head)):]
@@ -34,7 +36,7 @@ func (m *Message) QuotedAuthors() (authors []Address) {
 }
 
 // authorIn returns the author that a header block or an attribution names.
-func authorIn(head []line) Address {
+func authorIn(head []line) mimeparse.Address {
 	firstField := len(head)
 	for i, l := range head {
 		switch label, _ := labelOf(l.plain); label {
@@ -44,12 +46,12 @@ func authorIn(head []line) Address {
 			if who := addressIn(value); who.Addr != "" {
 				return who
 			}
-			return Address{Name: strings.Trim(value, `"'* `)}
+			return mimeparse.Address{Name: strings.Trim(value, `"'* `)}
 		default:
 			firstField = min(firstField, i)
 		}
 	}
-	return Address{Addr: addressIn(unwrap(head[:firstField])).Addr}
+	return mimeparse.Address{Addr: addressIn(unwrap(head[:firstField])).Addr}
 }
 
 // fromValue returns the value of the From field that starts lines. It may be wrapped before the address.

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"refdesk/bridge/mail"
+	"refdesk/bridge/mail/mimeparse"
 )
 
 func TestQuotedAuthors(t *testing.T) {
@@ -30,7 +31,7 @@ func TestQuotedAuthors(t *testing.T) {
 		}
 	}
 
-	attached := &mail.Message{Forwarded: []*mail.Message{{From: []mail.Address{{Addr: "ana@uni.example"}}, Text: "Soon.\n\nAna\n\n" + jonWrote}}}
+	attached := &mail.Message{Forwarded: []*mail.Message{{From: []mimeparse.Address{{Addr: "ana@uni.example"}}, Text: "Soon.\n\nAna\n\n" + jonWrote}}}
 	if got, want := fmt.Sprint(attached.QuotedAuthors()), "[ana@uni.example jon@uni.example]"; got != want {
 		t.Errorf("attached message: got %s, want %s", got, want)
 	}

@@ -5,15 +5,14 @@ package mail
 import (
 	"bytes"
 	stdmail "net/mail"
-	"regexp"
 	"strings"
-	"sync"
+
+	"refdesk/bridge/mail/mimeparse"
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // senderField matches From and Reply-To, with their continuation lines, as Compose writes them.
-var senderField = sync.OnceValue(func() *regexp.Regexp {
-	return regexp.MustCompile(`(?m)^(From|Reply-To):.*\n([ \t].*\n)*`)
-})
+var senderField = lazyregexp.New(`(?m)^(From|Reply-To):.*\n([ \t].*\n)*`)
 
 // ReplaceFrom returns a message made by Compose with another address in From. The tag in Reply-To
 // moves to that address; if plus addressing is unavailable, Reply-To is dropped. A message that is
@@ -25,15 +24,15 @@ func ReplaceFrom(raw []byte, from string, plus bool) []byte {
 		return raw
 	}
 	old, err := stdmail.ParseAddress(parsed.Header.Get("From"))
-	if err != nil || strings.EqualFold(old.Address, formatMailbox(Address{Addr: from})) {
+	if err != nil || strings.EqualFold(old.Address, formatMailbox(mimeparse.Address{Addr: from})) {
 		return raw
 	}
 
 	var w composer
-	w.field("From", formatMailbox(Address{Name: old.Name, Addr: from}))
+	w.field("From", formatMailbox(mimeparse.Address{Name: old.Name, Addr: from}))
 	local, _, _ := strings.Cut(parsed.Header.Get("Reply-To"), "@")
 	if i := strings.LastIndexByte(local, '+'); i >= 0 && plus {
-		w.field("Reply-To", formatMailbox(Address{Addr: WithTag(from, local[i+1:])}))
+		w.field("Reply-To", formatMailbox(mimeparse.Address{Addr: WithTag(from, local[i+1:])}))
 	}
 
 	end += len("\r\n")

@@ -6,11 +6,11 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"sync"
 	"unicode"
 	"unicode/utf8"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // The desk keeps nothing of removed text, so only the words around its placeholder can locate it in a
@@ -23,14 +23,16 @@ const (
 )
 
 // placeholders matches a placeholder, or several on one line with only punctuation between them.
-var placeholders = sync.OnceValue(func() *regexp.Regexp {
+var placeholders = lazyregexp.New(placeholdersPattern())
+
+func placeholdersPattern() string {
 	var quoted []string
 	for _, p := range desk.RemovalPlaceholders() {
 		quoted = append(quoted, regexp.QuoteMeta(p))
 	}
 	one := "(?:" + strings.Join(quoted, "|") + ")"
-	return regexp.MustCompile(one + `(?:[^\pL\pN\n]{0,4}` + one + `)*`)
-})
+	return one + `(?:[^\pL\pN\n]{0,4}` + one + `)*`
+}
 
 // gap is a placeholder in the thread, with the text around it.
 type gap struct {

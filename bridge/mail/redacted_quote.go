@@ -5,6 +5,8 @@ package mail
 import (
 	"slices"
 	"strings"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // Limits on the text that one placeholder stands for.
@@ -19,11 +21,11 @@ const maxMaskedBytes = 8 * maxTrimBytes
 var (
 	// remark matches signs that a span goes on with a comment: a new sentence, a dash, an arrow or a
 	// bracket before a word, or prose after a number.
-	remark = pattern(`(\S{3}[.;]|[!?])\s+\S|\s[-–—<>=(\[*/←→]+\s*\pL|\d\S*\s(?s:.*\s)?\p{Ll}+([\s,.]|$)|\n\s*\n`)
+	remark = lazyregexp.New(`(\S{3}[.;]|[!?])\s+\S|\s[-–—<>=(\[*/←→]+\s*\pL|\d\S*\s(?s:.*\s)?\p{Ll}+([\s,.]|$)|\n\s*\n`)
 	// correction matches an author's statement that they have edited the quote.
-	correction = pattern(`(?i)\b(corrected|corrections?|amended|korrigiert|corrig[eéi]|corregid)|\b(changed|updated|edited|fixed|new)\b.{0,30}\b(below|inline|quote)`)
+	correction = lazyregexp.New(`(?i)\b(corrected|corrections?|amended|korrigiert|corrig[eéi]|corregid)|\b(changed|updated|edited|fixed|new)\b.{0,30}\b(below|inline|quote)`)
 	// prose matches a lower-case word other than the first.
-	prose = pattern(`\s\p{Ll}+([\s,.]|$)`)
+	prose = lazyregexp.New(`\s\p{Ll}+([\s,.]|$)`)
 )
 
 // maskRemoved puts the thread's placeholders into the quoted lines.

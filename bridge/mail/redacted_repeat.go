@@ -5,6 +5,8 @@ package mail
 import (
 	"slices"
 	"strings"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // A signature or a pasted sentence repeats removed text with less of its context than a quote has.
@@ -14,9 +16,9 @@ import (
 const telltaleContext = 8
 
 var (
-	sentenceBreak = pattern(`[.!?]\s|[。！？]`)
+	sentenceBreak = lazyregexp.New(`[.!?]\s|[。！？]`)
 	// detailMark matches a sign of a label or of contact details, which tells "Tel 0161" from "Dear Ana".
-	detailMark = pattern(`[\pN@:]`)
+	detailMark = lazyregexp.New(`[\pN@:]`)
 )
 
 // ownTextRepeats reports whether the unquoted lines have text in the immediate context of a gap.

@@ -5,10 +5,12 @@ package mail
 import (
 	"slices"
 	"strings"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // codeWord matches one word with a digit or "@", such as a PIN or an email address.
-var codeWord = pattern(`^\S*[\p{Nd}@]\S*$`)
+var codeWord = lazyregexp.New(`^\S*[\p{Nd}@]\S*$`)
 
 // checkedSubject is a message's subject as it is stored.
 type checkedSubject struct {

@@ -5,15 +5,17 @@ package mail
 import (
 	"cmp"
 
+	"refdesk/bridge/mail/mimeparse"
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // noticeField repeats the Message-ID of an email outside any ticket, because some relays replace that.
 const noticeField = "X-Refdesk-Notice"
 
 var (
-	quotedNoticeID  = pattern(`(?im)^[> \t]*` + noticeField + `:[>\s]*(<[^<>\s]+>)`)
-	quotedMessageID = pattern(`(?im)^[> \t]*Message-ID:[>\s]*(<[^<>\s]+>)`)
+	quotedNoticeID  = lazyregexp.New(`(?im)^[> \t]*` + noticeField + `:[>\s]*(<[^<>\s]+>)`)
+	quotedMessageID = lazyregexp.New(`(?im)^[> \t]*Message-ID:[>\s]*(<[^<>\s]+>)`)
 )
 
 // ReportedID returns the Message-ID of the email that the report m is about, or "". Servers attach that
@@ -22,7 +24,7 @@ func (m *Message) ReportedID() string {
 	if id := cmp.Or(returnedNoticeID(m), returnedID(m)); id != "" {
 		return id
 	}
-	if match := quotedMessageID().FindStringSubmatch(desk.CutBytes(m.Text, maxCapture)); match != nil {
+	if match := quotedMessageID().FindStringSubmatch(desk.CutBytes(m.Text, mimeparse.MaxCapture)); match != nil {
 		return match[1]
 	}
 	if ids := ancestorIDs(m); len(ids) > 0 {
@@ -33,10 +35,10 @@ func (m *Message) ReportedID() string {
 
 // returnedNoticeID returns the noticeField of the header that m returns, or "".
 func returnedNoticeID(m *Message) string {
-	if ids := messageIDs(m.returned.All(noticeField)); len(ids) > 0 {
+	if ids := mimeparse.MessageIDs(m.Returned.All(noticeField)); len(ids) > 0 {
 		return ids[0]
 	}
-	if match := quotedNoticeID().FindStringSubmatch(desk.CutBytes(m.Text, maxCapture)); match != nil {
+	if match := quotedNoticeID().FindStringSubmatch(desk.CutBytes(m.Text, mimeparse.MaxCapture)); match != nil {
 		return match[1]
 	}
 	return ""

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"unicode/utf8"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 var (
@@ -15,29 +17,29 @@ var (
 	through = `(from|with|via|by|using|desde|de|depuis|avec|do|dal?|con|tramite|von|vom|mit|vanaf|vanuit|van|met|från|med|fra|z|za|ze|mého|с|из|от|через|dari|din|des del?|à partir de|à partir d’|з|зі|από|từ|az|från min|for)`
 
 	// Allows a word such as "my" before the device name.
-	fromDevice = pattern(`(?i)^[\s<(\[*_]*` + sentBy + ` ` + through + `( (a|an|my|our|mi|mon|ma|meinem|meiner|mein|mijn|min|mitt|mio|mia|meu|minha|mojego|mého|моего|the|il|le|la))? ?([^.,;!?\n]|\.\p{L}){0,45}$`)
-	knownName  = pattern(`(?i)(^|[^\p{L}])` + device + `|ti-\d\d|\d+g\b`)
-	excuse     = pattern(`(?i)[.,;!–-]+ *(please |pls |sorry|excuse|pardon|forgive|apolog|kindly |brevity|typo|entschuldig|désolé|perdon|scus)[^\n]*$`)
-	link       = pattern(`(?i)\]?\(?<?\[?https?://[^\s]*`)
+	fromDevice = lazyregexp.New(`(?i)^[\s<(\[*_]*` + sentBy + ` ` + through + `( (a|an|my|our|mi|mon|ma|meinem|meiner|mein|mijn|min|mitt|mio|mia|meu|minha|mojego|mého|моего|the|il|le|la))? ?([^.,;!?\n]|\.\p{L}){0,45}$`)
+	knownName  = lazyregexp.New(`(?i)(^|[^\p{L}])` + device + `|ti-\d\d|\d+g\b`)
+	excuse     = lazyregexp.New(`(?i)[.,;!–-]+ *(please |pls |sorry|excuse|pardon|forgive|apolog|kindly |brevity|typo|entschuldig|désolé|perdon|scus)[^\n]*$`)
+	link       = lazyregexp.New(`(?i)\]?\(?<?\[?https?://[^\s]*`)
 
 	// Mobile signatures with a different word order.
-	phoneLines = pattern(`(?i)^[\s<(*_]*((von|vom) meine[mr] .{2,60} (gesendet|geschickt)|diese (nachricht|e-?mail) wurde von .{2,80} gesendet|(from|via) (my )?(mobile|phone|iphone|ipad|android|smartphone)( \w{1,10})?|` +
+	phoneLines = lazyregexp.New(`(?i)^[\s<(*_]*((von|vom) meine[mr] .{2,60} (gesendet|geschickt)|diese (nachricht|e-?mail) wurde von .{2,80} gesendet|(from|via) (my )?(mobile|phone|iphone|ipad|android|smartphone)( \w{1,10})?|` +
 		`sent from my [\w-]+, samsung .{1,40}|yahoo mail: search, organi[sz]e, conquer|lähetetty \S*(iphone|ipad|android|puhelim|outlook|sähköposti|windows)\S*.{0,30}|.{1,40}(dan|den|tan|ten) gönderildi|.{1,40}r[óő]l (el)?küldve|ส่งจาก .{1,40}|從我的 .{1,30} 傳送|从我的.{1,30}(发送|傳送|发出)|发自(我的)?.{1,30}|發自(我的)?.{1,30}|.{1,30}から送信|나의 .{1,30}에서 보냄|내 .{1,30}에서 보냄|נשלח מ.{1,40}|أرسلت من .{1,40}|` +
 		`(get|download|holen sie sich|laden sie|obtenir|télécharger|téléchargez|obtener|obtén|obtenga|descargar?|scarica|ottieni|obter|obtenha|baixar|hämta|skaffa|hent|få|pobierz|hanki|lataa|získat|stáhnout|скачать|загрузить|отримати|indir|edin)( \S{1,12})? outlook .{1,40}|outlook (für|pour|para|per|voor|för|til|dla|pro|для|for|için) .{0,12}(ios|android).{0,40}|` +
 		`(get|download) [\w ]{2,25} for (android|ios|iphone|ipad)|(von|vom|mit|über|via) [^.!?]{0,20}` + device + `[^.!?]{0,20} (gesendet|verschickt|geschickt))[\s>)*_.!]*$`)
 	// "Ann from mobile" could be body text, so it counts only when set apart.
-	byName = pattern(`(?i)^\p{L}+ (from|via) (my )?(mobile|iphone|ipad|android|smartphone)$`)
+	byName = lazyregexp.New(`(?i)^\p{L}+ (from|via) (my )?(mobile|iphone|ipad|android|smartphone)$`)
 	// "Sent by mail" is body text, not a signature.
-	byMail = pattern(`(?i)^\S+ (by|via|with|per|mit|par|por) (the )?(e-?)?mail\b`)
+	byMail = lazyregexp.New(`(?i)^\S+ (by|via|with|per|mit|par|por) (the )?(e-?)?mail\b`)
 
-	onlyPunctuation = pattern(`^[\s\-_*#~=+—–.ᐧ>]+$`)
-	contact         = pattern(`(?i)https?://|www\.|@|\+?\d[\d ()./-]{6,}\d`)
+	onlyPunctuation = lazyregexp.New(`^[\s\-_*#~=+—–.ᐧ>]+$`)
+	contact         = lazyregexp.New(`(?i)https?://|www\.|@|\+?\d[\d ()./-]{6,}\d`)
 
 	// What distinguishes contact details from a request that the author has set off with a rule.
-	phoneOrAddress = pattern(`\S@\S|\d([ ()./-]{0,2}\d){6}`)
-	citation       = pattern(`(?i)\b(doi|isbn|issn|pmid|arxiv)\b|\((1[5-9]|20)\d\d[a-z]?\)|\b(pp|vol)\. ?\d|\bet al\b|\b97[89][\d-]{10}`)
-	numericDate    = pattern(`\b(\d{4}-\d\d-\d\d|\d\d?[./]\d\d?[./]\d{4}|\d{4}-(19|20)\d\d)\b`)
-	fullSentence   = pattern(`(^|\s)\p{Ll}+\s.*[.!]$|\s\p{Ll}+[.!]$|。$`)
+	phoneOrAddress = lazyregexp.New(`\S@\S|\d([ ()./-]{0,2}\d){6}`)
+	citation       = lazyregexp.New(`(?i)\b(doi|isbn|issn|pmid|arxiv)\b|\((1[5-9]|20)\d\d[a-z]?\)|\b(pp|vol)\. ?\d|\bet al\b|\b97[89][\d-]{10}`)
+	numericDate    = lazyregexp.New(`\b(\d{4}-\d\d-\d\d|\d\d?[./]\d\d?[./]\d{4}|\d{4}-(19|20)\d\d)\b`)
+	fullSentence   = lazyregexp.New(`(^|\s)\p{Ll}+\s.*[.!]$|\s\p{Ll}+[.!]$|。$`)
 	listWords      = anyOf("mailing", "listinfo", "listserv", "unsubscribe", "this list", "this topic", "this group")
 )
 

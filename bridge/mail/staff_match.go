@@ -9,6 +9,8 @@ import (
 	"unicode/utf8"
 
 	"golang.org/x/text/unicode/norm"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // original is a notification that is being matched with its quote, from top to bottom. Matching ignores
@@ -54,18 +56,18 @@ const (
 )
 
 var (
-	linkable      = pattern(`(?i)(?:https?://([\w.-]+)|(?:[\w.+-]+@)?((?:[\w-]+\.)+[a-z]{2,}|\d+(?:\.\d+){3}))(?:[:/?#]` + urlChars + `*)?`)
-	linkTail      = pattern(`^[!-~\pL\pM]*`)
-	tokenPattern  = pattern(`(?i)<\s*https?:[^<> ]*>|(?:<\s*|\[|\]\()?https?://` + urlChars + `*|` + otherTarget + `|` + linkLabel + `|` + wordOrSign)
-	wordPattern   = pattern(wordOrSign)
-	webLink       = pattern(`(?i)^(<\s*|\[|\]\()?https?://([\w.\n-]*)`)
-	isLinkLabel   = pattern(`^` + linkLabel)
-	isOtherTarget = pattern(`(?i)^(?:` + otherTarget + `)`)
-	nextLinePiece = pattern(`^\n(` + urlChars + `+)(\n|$)?`)
-	capitalised   = pattern(`^[A-Z][a-z]*[.!]?$`)
+	linkable      = lazyregexp.New(`(?i)(?:https?://([\w.-]+)|(?:[\w.+-]+@)?((?:[\w-]+\.)+[a-z]{2,}|\d+(?:\.\d+){3}))(?:[:/?#]` + urlChars + `*)?`)
+	linkTail      = lazyregexp.New(`^[!-~\pL\pM]*`)
+	tokenPattern  = lazyregexp.New(`(?i)<\s*https?:[^<> ]*>|(?:<\s*|\[|\]\()?https?://` + urlChars + `*|` + otherTarget + `|` + linkLabel + `|` + wordOrSign)
+	wordPattern   = lazyregexp.New(wordOrSign)
+	webLink       = lazyregexp.New(`(?i)^(<\s*|\[|\]\()?https?://([\w.\n-]*)`)
+	isLinkLabel   = lazyregexp.New(`^` + linkLabel)
+	isOtherTarget = lazyregexp.New(`(?i)^(?:` + otherTarget + `)`)
+	nextLinePiece = lazyregexp.New(`^\n(` + urlChars + `+)(\n|$)?`)
+	capitalised   = lazyregexp.New(`^[A-Z][a-z]*[.!]?$`)
 
 	// conversionDebris matches an emoji that became a picture, and typographic quotes decoded as Windows-1252.
-	conversionDebris = pattern(`\[(?:image|picture): [^\pL\pN\]]+\]|â€[œ™]?`)
+	conversionDebris = lazyregexp.New(`\[(?:image|picture): [^\pL\pN\]]+\]|â€[œ™]?`)
 )
 
 // baseLetters replaces the accented letters that have no Unicode decomposition.

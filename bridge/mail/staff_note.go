@@ -5,6 +5,8 @@ package mail
 import (
 	"slices"
 	"strings"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // A paragraph that starts with "Note:" under a rule is a private remark or a disclaimer. Neither its
@@ -13,10 +15,10 @@ import (
 const rulePattern = `[-_=*–—]{3,}`
 
 var (
-	ruleLine = pattern(`^` + rulePattern + `$`)
+	ruleLine = lazyregexp.New(`^` + rulePattern + `$`)
 
 	// noteBelowRule also applies below the quote, where servers add disclaimers that start with "NOTE:".
-	noteBelowRule = pattern(`(?m)^` + rulePattern + `[ \t]*\n\s*(\*?[Nn]ote\*?:|\*?` + internalNote + `\*?\p{Zs}?:|!note\b)`)
+	noteBelowRule = lazyregexp.New(`(?m)^` + rulePattern + `[ \t]*\n\s*(\*?[Nn]ote\*?:|\*?` + internalNote + `\*?\p{Zs}?:|!note\b)`)
 )
 
 // ruledNote holds the indexes of a rule, and of the line under it that starts with notePrefix.

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // Fixed text in staff notifications. StaffReply recognises and removes it.
@@ -52,11 +53,11 @@ const (
 )
 
 var (
-	noteAtStart    = pattern(`^(?:` + notePrefix + `|` + startPrefix + `(?:\*\B)?\s*)`)
-	noteInBrackets = pattern(`^(?i:\*?[\[(]\p{Zs}*` + startLabel + labelSeparator + `)`) // the brackets enclose its text too
+	noteAtStart    = lazyregexp.New(`^(?:` + notePrefix + `|` + startPrefix + `(?:\*\B)?\s*)`)
+	noteInBrackets = lazyregexp.New(`^(?i:\*?[\[(]\p{Zs}*` + startLabel + labelSeparator + `)`) // the brackets enclose its text too
 
-	noteWord    = pattern(`^` + notePrefix)
-	noteAtQuote = pattern(`(?m)^>(?:[> ]*|.*\n\s*)` + notePrefix) // within it, or directly below
+	noteWord    = lazyregexp.New(`^` + notePrefix)
+	noteAtQuote = lazyregexp.New(`(?m)^>(?:[> ]*|.*\n\s*)` + notePrefix) // within it, or directly below
 )
 
 // cutNoteLabel reports whether the start of a reply makes it a note, and returns the text without its label.
@@ -202,7 +203,7 @@ func hasHeadingFromDesk(text string, ticket uint64, own OwnIdentity) bool {
 }
 
 var (
-	quoteMarks  = pattern(`(?m)^[> \t]+`)
-	ticketLink  = pattern(`(?i)://\S+(?:/|%2F)tickets(?:/|%2F)(\d{1,19})\b`)
-	anyStaffTag = pattern(`(?i)\bs` + numberPattern + `\.` + numberPattern + `\.` + macPattern)
+	quoteMarks  = lazyregexp.New(`(?m)^[> \t]+`)
+	ticketLink  = lazyregexp.New(`(?i)://\S+(?:/|%2F)tickets(?:/|%2F)(\d{1,19})\b`)
+	anyStaffTag = lazyregexp.New(`(?i)\bs` + numberPattern + `\.` + numberPattern + `\.` + macPattern)
 )

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"refdesk/bridge/mail/mimeparse"
 	"refdesk/cluster/desk"
 )
 
@@ -13,10 +14,10 @@ import (
 const maxCandidates = 64
 
 // Recipients returns the envelope recipients recorded in the header, followed by To and Cc.
-func (m *Message) Recipients() []Address {
-	var all []Address
+func (m *Message) Recipients() []mimeparse.Address {
+	var all []mimeparse.Address
 	for _, name := range []string{"Delivered-To", "X-Original-To", "Envelope-To", "X-Envelope-To", "X-Forwarded-To"} {
-		all = append(all, parseAddressList(m.Header.All(name))...)
+		all = append(all, mimeparse.ParseAddressList(m.Header.All(name))...)
 	}
 	return append(append(all, m.To...), m.Cc...)
 }

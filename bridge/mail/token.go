@@ -14,6 +14,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // Key is a secret for signing tokens. Its ID prefixes each MAC, so that replies to old messages
@@ -111,13 +112,13 @@ const (
 )
 
 var (
-	replyTag   = pattern(`(?i)^t` + numberPattern + `\.` + macPattern + `$`)
-	staffTag   = pattern(`(?i)^s` + numberPattern + `\.` + numberPattern + `\.` + macPattern + `$`)
-	staffID    = pattern(`(?i)^<(s` + numberPattern + `\.` + numberPattern + `\.` + macPattern + `)\.[a-z0-9-]{1,40}@[a-z0-9.-]{1,253}>$`)
-	bounceTag  = pattern(`(?i)^bounce\+` + numberPattern + `\.` + macPattern + `@`)
-	ownID      = pattern(`(?i)^<t` + numberPattern + `\.` + numberPattern + `\.` + macPattern + `@([a-z0-9.-]{1,253})>$`)
-	refTag     = pattern(`(?i)\[ref:\s*t` + numberPattern + `\.` + macPattern + `\s*\]`)
-	subjectTag = pattern(`\[#` + numberPattern + `\]`)
+	replyTag   = lazyregexp.New(`(?i)^t` + numberPattern + `\.` + macPattern + `$`)
+	staffTag   = lazyregexp.New(`(?i)^s` + numberPattern + `\.` + numberPattern + `\.` + macPattern + `$`)
+	staffID    = lazyregexp.New(`(?i)^<(s` + numberPattern + `\.` + numberPattern + `\.` + macPattern + `)\.[a-z0-9-]{1,40}@[a-z0-9.-]{1,253}>$`)
+	bounceTag  = lazyregexp.New(`(?i)^bounce\+` + numberPattern + `\.` + macPattern + `@`)
+	ownID      = lazyregexp.New(`(?i)^<t` + numberPattern + `\.` + numberPattern + `\.` + macPattern + `(?:\.[a-z0-9]{1,13})?@([a-z0-9.-]{1,253})>$`)
+	refTag     = lazyregexp.New(`(?i)\[ref:\s*t` + numberPattern + `\.` + macPattern + `\s*\]`)
+	subjectTag = lazyregexp.New(`\[#` + numberPattern + `\]`)
 )
 
 func toNumber(s string) uint64 {
@@ -176,6 +177,13 @@ func (r Keyring) MessageID(ticket, entry uint64, domain string) string {
 	return fmt.Sprintf("<t%d.%d.%s@%s>", ticket, entry, r.sign(forID, domain, ticket, entry), strings.ToLower(domain))
 }
 
+// WithEntryTime adds an entry's time to an ID from MessageID. A reverted VM snapshot reuses entry numbers
+// without recording a fork, and mail clients hide a repeated Message-ID. The MAC does not cover the time,
+// so that a reply to the lost email still reaches its ticket.
+func WithEntryTime(id string, at desk.Time) string {
+	return strings.Replace(id, "@", "."+strconv.FormatInt(int64(at), 36)+"@", 1)
+}
+
 // WithTag puts a tag into an address: help+tag@example.org.
 func WithTag(addr, tag string) string {
 	local, domain, ok := strings.Cut(addr, "@")
@@ -188,7 +196,7 @@ func WithTag(addr, tag string) string {
 // EntryID identifies the ticket entry encoded in one of our Message-IDs.
 type EntryID struct{ Ticket, Entry uint64 }
 
-// ParseMessageID parses and verifies an ID from MessageID.
+// ParseMessageID parses and verifies an ID from MessageID or WithEntryTime.
 func (r Keyring) ParseMessageID(id string) (EntryID, bool) {
 	m := ownID().FindStringSubmatch(strings.TrimSpace(id))
 	if m == nil {

@@ -2,7 +2,12 @@
 
 package mail
 
-import "strings"
+import (
+	"slices"
+	"strings"
+
+	"refdesk/cluster/desk/lazyregexp"
+)
 
 // BaseSubject returns the subject without reply prefixes and ticket tags.
 func BaseSubject(subject string) string {
@@ -17,7 +22,16 @@ func SameSubject(subject, earlier string) bool {
 }
 
 // subjectPrefixes matches prefixes such as "Re:", "[External]" and "*** SPAM ***".
-var subjectPrefixes = pattern(`^(\s*(\[[^\]]{0,40}\]|\*+[^*]{1,20}\*+|\p{L}{1,4}\s*[:：]|(?i:external|accepted|declined|tentative):))+`)
+var subjectPrefixes = lazyregexp.New(`^(\s*(\[[^\]]{0,40}\]|\*+[^*]{1,20}\*+|\p{L}{1,4}\s*[:：]|(?i:external|accepted|declined|tentative):))+`)
+
+// HasReplyPrefix reports whether the subject starts with a prefix such as "Re:", perhaps after others such
+// as "[External]".
+func (m *Message) HasReplyPrefix() bool {
+	prefixes := otherPrefixEnd().Split(subjectPrefixes().FindString(m.Subject), -1)
+	return slices.ContainsFunc(append(prefixes, m.Subject), replyWord().MatchString)
+}
+
+var otherPrefixEnd = lazyregexp.New(`[\]*]|(?i:external|ext):`)
 
 func topicLetters(subject string) string {
 	return lettersOf(subjectPrefixes().ReplaceAllString(BaseSubject(subject), ""))

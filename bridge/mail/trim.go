@@ -8,7 +8,9 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"refdesk/bridge/mail/internal/mailtext"
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // ShownPart indicates which part of a message a Reply contains.
@@ -78,7 +80,7 @@ func (m *Message) replyIn(lines []line, o TrimOptions) Reply {
 }
 
 // imagePlaceholder matches the placeholder for an inline image.
-var imagePlaceholder = pattern(`\[picture(: [^\]\n]*)?\]|\x{fffc}`)
+var imagePlaceholder = lazyregexp.New(`\[picture(: [^\]\n]*)?\]|\x{fffc}`)
 
 // onlyFiles reports whether m has attachments, and text has only a mobile signature and image
 // placeholders. It returns the placeholders.
@@ -125,7 +127,7 @@ func Trim(text, html string, o TrimOptions) Reply {
 // replyLines returns the lines to trim or, beyond the limits, nil and the whole text.
 func replyLines(text, html string) (_ []line, whole string) {
 	if !trimmable(text) {
-		return nil, strings.Trim(clean(text), "\n")
+		return nil, strings.Trim(mailtext.Clean(text), "\n")
 	}
 
 	if html != "" && len(html) <= maxTrimHTML {
@@ -144,7 +146,7 @@ func replyLines(text, html string) (_ []line, whole string) {
 
 // altQuotePrefix matches quote prefixes such as "|" and "Ann>". They count only after an
 // attribution.
-var altQuotePrefix = pattern(`^(\||\p{L}{1,12}>)`)
+var altQuotePrefix = lazyregexp.New(`^(\||\p{L}{1,12}>)`)
 
 // textLines splits plain text into lines and detects quote prefixes.
 func textLines(text string) []line {
@@ -191,7 +193,7 @@ func endsInIntro(lines []line, from int, earlier bool) bool {
 }
 
 // runOnIntro matches an attribution with the quote on the same line, as Yahoo's apps write it.
-var runOnIntro = pattern(`^[ \x{a0}]+(\S.{10,250}?<[^<>\s]+@[^<>\s]+>[^:<>]{0,30}:)[ \x{a0}]+(\S.*)$`)
+var runOnIntro = lazyregexp.New(`^[ \x{a0}]+(\S.{10,250}?<[^<>\s]+@[^<>\s]+>[^:<>]{0,30}:)[ \x{a0}]+(\S.*)$`)
 
 // breakAfterIntro splits a line that matches runOnIntro in two.
 func breakAfterIntro(t string) []string {

@@ -9,6 +9,8 @@ import (
 	"io"
 	"os"
 	"slices"
+
+	"refdesk/bridge/mail/mimeparse"
 )
 
 // errNoSpool means that a temporary file could not be written.
@@ -35,10 +37,10 @@ func unpack(ctx context.Context, open func() (io.ReadCloser, error)) (*unpacked,
 
 	u := &unpacked{parts: map[partPosition]*spooledPart{}}
 	source := &checkedReader{r: r}
-	m := parseAndExtract(ctx, source, &extraction{all: u})
+	m := parseAndExtract(ctx, source, u.writer)
 
 	err = errors.Join(source.err, ctx.Err(), r.Close(), u.outer.flush(), u.nested.flush())
-	if err == nil && slices.Contains(m.Problems, ProblemTime) {
+	if err == nil && slices.Contains(m.Problems, mimeparse.ProblemTime) {
 		err = context.DeadlineExceeded
 	}
 	if err != nil {
@@ -117,7 +119,7 @@ func (s *spool) append(data []byte) {
 		s.file, s.err = os.CreateTemp("", "attachments")
 		if s.err == nil {
 			s.err = os.Remove(s.file.Name()) // a crash must not leave a patron's files behind
-			s.buffer = bufio.NewWriterSize(s.file, chunkSize)
+			s.buffer = bufio.NewWriterSize(s.file, 64<<10)
 		}
 	}
 

@@ -7,6 +7,7 @@ import (
 	"crypto/tls"
 	"errors"
 	"fmt"
+	"io/fs"
 	"maps"
 	"os"
 	"os/user"
@@ -142,23 +143,17 @@ func (d *Dovecot) Start() {
 // Mails returns the raw messages in a folder ("" = INBOX), oldest first.
 func (d *Dovecot) Mails(box, folder string) (mails []string) {
 	d.t.Helper()
-	dir := filepath.Join(d.Dir, "mail", box)
-	if folder != "" {
-		dir = filepath.Join(dir, "."+strings.ReplaceAll(folder, "/", "."))
-	}
 
-	// Key by the unique part of the name, since Dovecot can move files from new to cur at any time.
+	// Key by the unique part of the name, since a file that Dovecot renames can be seen twice.
 	texts := map[string]string{}
-	for _, sub := range []string{"new", "cur"} {
-		names, err := filepath.Glob(filepath.Join(dir, sub, "*"))
-		check(d.t, err)
-		for _, n := range names {
-			if data, err := os.ReadFile(n); err == nil { // or it has just moved, and is found next
-				unique, _, _ := strings.Cut(filepath.Base(n), ":")
-				texts[unique] = string(data)
-			}
+	d.eachFile(box, folder, func(path string) error {
+		data, err := os.ReadFile(path)
+		if err == nil {
+			unique, _, _ := strings.Cut(filepath.Base(path), ":")
+			texts[unique] = string(data)
 		}
-	}
+		return err
+	})
 
 	byAge := func(a, b string) int {
 		return cmp.Or(slices.Compare(maildirTime(a), maildirTime(b)), strings.Compare(a, b))
@@ -167,6 +162,35 @@ func (d *Dovecot) Mails(box, folder string) (mails []string) {
 		mails = append(mails, texts[name])
 	}
 	return mails
+}
+
+// MakeUnreadable takes away Dovecot's permission to read the messages that are now in a folder.
+func (d *Dovecot) MakeUnreadable(box, folder string) {
+	d.t.Helper()
+	d.eachFile(box, folder, func(path string) error { return os.Chmod(path, 0) })
+}
+
+// eachFile calls visit at least once for each message file in a folder. Dovecot can rename a file at
+// any time, to move it from new to cur or to set a flag, so the walk starts again if one has gone.
+func (d *Dovecot) eachFile(box, folder string, visit func(path string) error) {
+	d.t.Helper()
+	dir := filepath.Join(d.Dir, "mail", box)
+	if folder != "" {
+		dir = filepath.Join(dir, "."+strings.ReplaceAll(folder, "/", "."))
+	}
+
+	for _, sub := range []string{"new", "cur"} {
+		paths, err := filepath.Glob(filepath.Join(dir, sub, "*"))
+		check(d.t, err)
+		for _, path := range paths {
+			err := visit(path)
+			if errors.Is(err, fs.ErrNotExist) {
+				d.eachFile(box, folder, visit)
+				return
+			}
+			check(d.t, err)
+		}
+	}
 }
 
 // maildirTime parses the unpadded seconds and microseconds in a name such as

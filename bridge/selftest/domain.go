@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"refdesk/bridge/mail"
+	"refdesk/bridge/mail/mimeparse"
 	"refdesk/cluster/desk"
 )
 
@@ -133,7 +134,7 @@ func signature(m *mail.Message, d string) (signed bool, signer string) {
 			if name != "d" {
 				continue
 			}
-			if mail.SameOrganisation(value, d) {
+			if mimeparse.SameOrganisation(value, d) {
 				return true, ""
 			}
 			signer = strings.ToLower(value)
@@ -146,7 +147,7 @@ func signature(m *mail.Message, d string) (signed bool, signer string) {
 // dmarcPolicy returns a domain's policy ("none", "quarantine" or "reject"), or "" if it has no
 // record.
 func dmarcPolicy(ctx context.Context, dns Resolver, d string) (string, error) {
-	for _, name := range []string{d, mail.Organisation(d)} {
+	for _, name := range []string{d, mimeparse.Organisation(d)} {
 		found, err := lookupTXT(ctx, dns, "_dmarc."+name, "v=DMARC1")
 		if err != nil {
 			return "", err

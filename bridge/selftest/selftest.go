@@ -21,6 +21,7 @@ import (
 
 	"refdesk/bridge/inbox"
 	"refdesk/bridge/mail"
+	"refdesk/bridge/mail/mimeparse"
 	"refdesk/bridge/maildial"
 	"refdesk/bridge/smtpclient"
 	"refdesk/cluster/desk"
@@ -144,7 +145,7 @@ func SendTo(ctx context.Context, a Account, to string) error {
 	_, err := transport.Send(ctx, smtpclient.Mail{
 		From: cmp.Or(a.SMTP.EnvelopeFrom, from),
 		To:   []string{to},
-		Body: a.probeMessage(a.newMessageID(), from, mail.WireAddress(to)),
+		Body: a.probeMessage(a.newMessageID(), from, mimeparse.WireAddress(to)),
 	}, smtpclient.Hooks{})
 	if err != nil {
 		return errors.New(failureReason(err))
@@ -280,12 +281,12 @@ func detectAuthServer(m *mail.Message) (name string, hosts []string) {
 			if by == nil {
 				continue
 			}
-			if host := mail.Organisation(by[1]); !slices.Contains(hosts, host) && len(hosts) < 10 {
+			if host := mimeparse.Organisation(by[1]); !slices.Contains(hosts, host) && len(hosts) < 10 {
 				hosts = append(hosts, host)
 			}
 		case "authentication-results":
 			if name == "" {
-				name = cmp.Or(mail.ParseAuthResults(f.Value).ServID, desk.NoAuthServID)
+				name = cmp.Or(mimeparse.ParseAuthResults(f.Value).ServID, desk.NoAuthServID)
 			}
 		}
 	}

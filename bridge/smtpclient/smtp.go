@@ -14,7 +14,7 @@ import (
 
 	"github.com/emersion/go-smtp"
 
-	"refdesk/bridge/mail"
+	"refdesk/bridge/mail/mimeparse"
 	"refdesk/bridge/maildial"
 	"refdesk/cluster/desk"
 )
@@ -239,10 +239,10 @@ func (d *delivery) fail(err error) *Error {
 
 // mailFrom sends the MAIL command.
 func (d *delivery) mailFrom() error {
-	from := mail.WireAddress(d.from)
+	from := mimeparse.WireAddress(d.from)
 	needsUTF8 := !ascii(from)
 	for _, to := range d.mail.To {
-		needsUTF8 = needsUTF8 || !ascii(mail.WireAddress(to))
+		needsUTF8 = needsUTF8 || !ascii(mimeparse.WireAddress(to))
 	}
 
 	options := &smtp.MailOptions{Size: int64(len(d.mail.Body)), Return: smtp.DSNReturnHeaders, UTF8: needsUTF8}
@@ -271,7 +271,7 @@ var tooLarge = smtp.EnhancedCode{5, 3, 4}
 // rcptTo sends a RCPT command. If only this recipient is rejected, it returns a Refusal and the
 // server's reply. An error aborts the transaction.
 func (d *delivery) rcptTo(addr string) (*Refusal, *smtp.SMTPError, error) {
-	wire := mail.WireAddress(addr)
+	wire := mimeparse.WireAddress(addr)
 	options := &smtp.RcptOptions{}
 	if ascii(wire) {
 		options.OriginalRecipientType = smtp.DSNAddressTypeRFC822

@@ -19,7 +19,7 @@ type Alert struct {
 	Name       string        // of the department
 	Waited     time.Duration // since the patron asked
 	Caller     string        // staff member calling for help; empty for an unclaimed chat
-	Board      string        // link to the staff pages; may be empty
+	URL        string        // of the staff page; may be empty
 	Event      uint64        // event sequence number, for deduplication; 0 = none
 	// Head, Said and Kind are the title, text and machine-readable type of an alert that is not
 	// about a chat.
@@ -41,20 +41,34 @@ func (a Alert) describe() (kind, title, sentence string) {
 		return "chat-urgent", fmt.Sprintf("Urgent: %s needs help in chat %d", a.Caller, a.Chat), sentence
 	}
 
-	sentence = fmt.Sprintf("Chat %d in %s has waited for %s, and nobody has claimed it.", a.Chat, a.Name, a.Waited)
+	sentence = fmt.Sprintf("Chat %d in %s has waited for %s, and nobody has claimed it.", a.Chat, a.Name, waitInWords(a.Waited))
 	return "chat-waits", fmt.Sprintf("Chat %d is waiting in %s", a.Chat, a.Name), sentence
+}
+
+// waitInWords formats a patron's wait. It rounds down to minutes, except for 61 to 119 seconds.
+func waitInWords(d time.Duration) string {
+	switch seconds := int(d / time.Second); {
+	case seconds == 1:
+		return "1 second"
+	case seconds == 60:
+		return "1 minute"
+	case seconds < 120:
+		return fmt.Sprintf("%d seconds", seconds)
+	default:
+		return fmt.Sprintf("%d minutes", seconds/60)
+	}
 }
 
 // Message converts the alert to a webhook message.
 func (a Alert) Message(id string, at time.Time) Message {
 	kind, title, text := a.describe()
-	if a.Board != "" {
-		text += " " + a.Board
+	if a.URL != "" {
+		text += " " + a.URL
 	}
 
 	m := Message{
 		ID: id, Type: string(desk.WebhookAlert) + "." + kind, At: at, Title: title, Text: text, Urgent: true,
-		Data: Data{Summary: text, URL: a.Board}, legacyFields: map[string]any{"kind": kind, "text": text},
+		Data: Data{Summary: text, URL: a.URL}, legacyFields: map[string]any{"kind": kind, "text": text},
 	}
 
 	if a.Said == "" {

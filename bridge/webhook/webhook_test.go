@@ -61,7 +61,7 @@ func run(t *testing.T, log *slog.Logger, targets ...target.Target) *Notifier {
 	return x
 }
 
-var waits = Alert{Chat: 42, Department: "reference", Name: "Auskünfte <b>&*x*", Waited: time.Minute, Event: 60, Board: "https://staff.example/board"}
+var waits = Alert{Chat: 42, Department: "reference", Name: "Auskünfte <b>&*x*", Waited: time.Minute, Event: 60, URL: "https://staff.example/board"}
 
 func TestMessages(t *testing.T) {
 	token := filepath.Join(t.TempDir(), "token")
@@ -69,7 +69,7 @@ func TestMessages(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	text := "Chat 42 in Auskünfte <b>&*x* has waited for 1m0s, and nobody has claimed it. https://staff.example/board"
+	text := "Chat 42 in Auskünfte <b>&*x* has waited for 1 minute, and nobody has claimed it. https://staff.example/board"
 	for kind, check := range map[target.Kind]func(g receivedRequest, body map[string]any) bool{
 		target.Teams: func(_ receivedRequest, b map[string]any) bool {
 			card := b["attachments"].([]any)[0].(map[string]any)

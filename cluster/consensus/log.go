@@ -15,8 +15,9 @@ const cachedEntries = 1024
 // after each append.
 type cachedLog struct {
 	*raftlog.Log
-	notifier *logNotifier
-	cache    *raft.LogCache
+	notifier  *logNotifier
+	cache     *raft.LogCache
+	snapshots raft.SnapshotStore // set before Raft starts
 }
 
 func newCachedLog(log *raftlog.Log, notifier *logNotifier) *cachedLog {

@@ -118,8 +118,8 @@ func New(cfg Config, life *lifetime.Lifetime, records *store.Store, log *raftlog
 	return n
 }
 
-// Prepare checks that the log, database and snapshot marker are consistent, and validates
-// membership and feature level.
+// Prepare checks that the log, database and snapshot marker are consistent, validates
+// membership and feature level, and applies again what a crash has taken out of the database.
 func (n *Node) Prepare() (err error) {
 	n.snaps, err = snapshot.Open(n.cfg.Dir, n.store)
 	if err != nil {
@@ -128,7 +128,10 @@ func (n *Node) Prepare() (err error) {
 	if err := bootstrapRestored(&n.cfg, n.store, n.wal, n.snaps); err != nil {
 		return err
 	}
-	return errors.Join(n.checkConsistency(n.snaps.Newest()), n.checkMembers(), n.checkLevel())
+	if err := errors.Join(n.checkConsistency(n.snaps.Newest()), n.checkMembers(), n.checkLevel()); err != nil {
+		return err
+	}
+	return n.replayPending()
 }
 
 // Connect sets the port to the other nodes.
@@ -139,6 +142,7 @@ func (n *Node) Start() error {
 	newest := n.snaps.Newest()
 	conf := n.cfg.raft(n.IsSingleNode())
 	conf.NoSnapshotRestoreOnStart = newest == nil || n.store.Applied().Index >= newest.Applied
+	n.cached.snapshots = n.snaps
 	trans := n.transport(conf)
 	if err := n.loadCursor(n.Read); err != nil {
 		return err
@@ -185,6 +189,7 @@ func (n *Node) Run() {
 	n.life.Go(func() { n.elections.run(n.ctx) })
 	n.life.Go(n.leadWhenElected)
 	n.life.Go(func() { n.wal.Watch(n.ctx) })
+	n.life.Go(n.watchStore)
 	n.life.Go(n.watchReserve)
 	n.life.Go(n.watchPanics)
 }

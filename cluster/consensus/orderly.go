@@ -59,7 +59,9 @@ func (s *StoppedNode) loadOrderly() error {
 
 	// After a forced recovery, a lost leader may have acknowledged what this node has not applied.
 	_, err = os.Stat(recoveryFile(s.dir))
-	orderly := level < desk.Floor && errors.Is(err, fs.ErrNotExist)
+	reached, _ := s.Store.Reached()
+	flushed := reached == s.Store.Applied().Index
+	orderly := level < desk.Floor && flushed && errors.Is(err, fs.ErrNotExist)
 
 	data, err := os.ReadFile(interruptionFile(s.dir))
 	if errors.Is(err, fs.ErrNotExist) {

@@ -44,13 +44,15 @@ func (n *Node) checkConsistency(newest *snapshot.Marker) error {
 	if err != nil {
 		return fmt.Errorf("the log in %s: %w", n.wal.Dir(), err)
 	}
-	if last < applied.Index && n.IsSingleNode() {
-		return fmt.Errorf("the log in %s is missing or truncated: it ends at entry %d, and the database has %d; later acknowledged writes may be lost; restore a backup",
-			n.cfg.Dir, last, applied.Index)
+
+	reached, reachedTerm := n.store.Reached()
+	if last < reached && n.IsSingleNode() {
+		return fmt.Errorf("the log in %s is missing or truncated: it ends at entry %d, and this node has applied %d; later acknowledged writes may be lost; restore a backup",
+			n.cfg.Dir, last, reached)
 	}
-	if last < applied.Index || term < applied.Term {
-		return fmt.Errorf("the log in %s is missing or truncated: it ends at entry %d of term %d, and the database has entry %d of term %d; %s",
-			n.cfg.Dir, last, term, applied.Index, applied.Term, raftlog.ReplaceAdvice)
+	if last < reached || term < reachedTerm {
+		return fmt.Errorf("the log in %s is missing or truncated: it ends at entry %d of term %d, and this node has applied entry %d of term %d; %s",
+			n.cfg.Dir, last, term, reached, reachedTerm, raftlog.ReplaceAdvice)
 	}
 
 	return n.wal.Check(min(applied.Index, newest.End()))

@@ -13,6 +13,28 @@ import (
 // snapshot after another (hashicorp/raft#697). The leader ends the loop by padding its own log, so
 // that the next snapshot lies beyond the tail.
 
+// IsMonotonic implements raft.MonotonicLogStore. Raft calls it after installing a snapshot, and drops
+// the whole log if it returns true. Entries that continue the snapshot must stay: a leader that has
+// them too would commit the stale tail, and Raft would panic when it applies what it has dropped.
+func (l *cachedLog) IsMonotonic() bool {
+	snapshots, err := l.snapshots.List()
+	return err != nil || len(snapshots) == 0 || !l.continues(snapshots[0])
+}
+
+// continues reports whether the log has entries that follow a snapshot, without a gap or a conflict.
+func (l *cachedLog) continues(snapshot *raft.SnapshotMeta) bool {
+	first, last, err := l.Bounds()
+	if err != nil || last <= snapshot.Index || first > snapshot.Index+1 {
+		return false
+	}
+	if first == snapshot.Index+1 { // this node's own snapshot ended at the same entry
+		return true
+	}
+
+	var entry raft.Log
+	return l.GetLog(snapshot.Index, &entry) == nil && entry.Term == snapshot.Term
+}
+
 // AppendEntries implements raft.Transport. It records where the log of a rejecting follower ends.
 func (t *transport) AppendEntries(
 	id raft.ServerID, to raft.ServerAddress, args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse,

@@ -107,6 +107,9 @@ func (m *stateMachine) apply(logs []*raft.Log, done uint64, results []result) ([
 		tx.SetApplied(l.Index, l.Term)
 	}
 
+	if slices.ContainsFunc(events, needsFlush) {
+		tx.WriteThrough()
+	}
 	return events, tx.Commit()
 }
 

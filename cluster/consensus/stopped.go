@@ -130,9 +130,9 @@ func (s *StoppedNode) State() (r RaftState, err error) {
 	if err != nil {
 		return r, fmt.Errorf("the log in %s: %w", s.dir, err)
 	}
-	if r.Last.Index < applied.Index {
-		return r, fmt.Errorf("the log in %s is missing or truncated: it ends at entry %d, and the database has entry %d",
-			s.dir, r.Last.Index, applied.Index)
+	if reached, _ := s.Store.Reached(); r.Last.Index < reached {
+		return r, fmt.Errorf("the log in %s is missing or truncated: it ends at entry %d, and this node has applied entry %d",
+			s.dir, r.Last.Index, reached)
 	}
 
 	if applied.ConfigIndex > 0 {

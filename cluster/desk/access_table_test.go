@@ -354,7 +354,7 @@ func TestRightsTableHasEveryCommand(t *testing.T) {
 // objectless lists, by reason, the functions that check a lead's or staff permission without an
 // object.
 var objectless = map[string][]string{
-	"all colleagues can write to each other and upload files": {"SendDirectMessage.apply", "SendStanza.apply", "AddFile.apply", "state.ownUpload"},
+	"all colleagues can write to each other and upload files": {"SendDirectMessage.apply", "SendStanza.apply", "RequestHelp.apply", "AddFile.apply", "state.ownUpload"},
 	"it changes only what is the actor's own":                 {"UndoChat.apply", "UseSavedReply.apply", "StartPractice.apply", "RecordAccess.apply"},
 	"it checks the rights that the list of commands names":    {"state.run"},
 	"anybody may refer a question to any department":          {"SaveNewTicketDraft.apply"},

@@ -62,6 +62,7 @@ func departmentSettingsOf(r record) (department string, facts []auditField) {
 				hiddenField("notice for staff", x.StaffNotice),
 				shownField("end of the notice for staff", auditTime(x.StaffNoticeUntil)),
 				periodsAuditField(x.Periods),
+				emailRulesAuditField(x.EmailRules),
 			},
 			hoursAuditFields(x.Hours),
 			customAuditFields("custom field", x.Fields),
@@ -107,6 +108,15 @@ func periodsAuditField(periods []Period) auditField {
 		values = append(values, p.Name, fmt.Sprint(p.First, p.Last, p.Hours))
 	}
 	return hiddenField("periods", values...)
+}
+
+// emailRulesAuditField returns a field that changes with any of the rules, or their order.
+func emailRulesAuditField(rules []EmailRule) auditField {
+	var values []string
+	for _, r := range rules {
+		values = append(values, r.Sender, r.Phrase, fmt.Sprint(r.Route(), r.Close))
+	}
+	return hiddenField("email rules", values...)
 }
 
 // hoursAuditFields returns one field for each weekday that has opening hours.

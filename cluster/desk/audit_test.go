@@ -114,6 +114,7 @@ var unaudited = map[string][]desk.Command{
 	"staff talk to each other": {
 		&desk.MoveReadMarker{}, &desk.AdvanceWebReadPosition{},
 		&desk.SendDirectMessage{}, &desk.SendStanza{}, &desk.JoinRoom{}, &desk.LeaveRoom{}, &desk.SetRoomSubject{}, &desk.PostRoomMessage{},
+		&desk.RequestHelp{},
 	},
 	"it is about who is there, and when": {
 		&desk.SetCalendar{}, &desk.SetSpecialHours{}, &desk.SetRota{}, &desk.OfferShift{}, &desk.AnswerShiftOffer{}, &desk.SetDuty{}, &desk.RecordActivity{}, &desk.SetShow{}, &desk.SetPresence{},
@@ -133,7 +134,7 @@ var unaudited = map[string][]desk.Command{
 		&desk.RecordQuestion{}, &desk.SetQuestionDetails{}, &desk.DeleteQuestion{},
 	},
 	"the desk sends what staff have written": {
-		&desk.QueueChangeNotice{}, &desk.ReportOverdue{}, &desk.SendDigest{},
+		&desk.QueueChangeNotice{}, &desk.ReportOverdue{}, &desk.ReportSilentTeam{}, &desk.SendDigest{},
 		&desk.QueueSystemMail{}, &desk.QueueStaffNotice{}, &desk.ComposeMail{}, &desk.ClaimMail{}, &desk.MailDataSent{}, &desk.MailSent{}, &desk.MailDeferred{},
 		&desk.MailFailed{}, &desk.MailOutcomeUnknown{}, &desk.ReportMailAccount{}, &desk.SetMailTestResult{}, &desk.SetMailObservations{},
 	},
@@ -214,6 +215,7 @@ func auditSteps(now desk.Time) []auditStep {
 		{byAna, &desk.SetStaffMail{Account: "ana", On: true}, "ana changed tickets by e-mail of ana"},
 		{byAna, &desk.SetQueueSubscriptions{Account: "ana"}, "ana changed queue notifications of ana"},
 		{byAdmin, &desk.SetOutOfOffice{Account: "ana"}, changed("out of office of ana")},
+		{byAdmin, &desk.SetLinkProxy{Proxy: desk.LinkProxy{Prefix: "https://proxy.example/login?qurl="}}, changed("setting links.proxy.")},
 		{byAdmin, &desk.ChangeSites{Add: []string{"https://library.example"}}, changed("setting sites")},
 		{byAna, &desk.AddDevice{Device: desk.Device{
 			Account:    "ana",

@@ -83,6 +83,7 @@ func (s *state) evict(account string) (Result, error) {
 	removeAll[SecondFactor](s, own)
 	removeAll[StaffMail](s, own)
 	removeAll[staffSignature](s, own)
+	removeAll[askableStaff](s, own)
 	removeAll[AccountChangeNotice](s, own) // their links could lock the owner out
 
 	if get[StaffAddress](s, p.key()) != nil || settingOf(s.tx, StaffDomainSetting) != "" {

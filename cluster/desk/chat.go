@@ -105,6 +105,9 @@ type Chat struct {
 	Declined  []string `departure:"history"` // accounts in Rung that declined
 	Helped    bool     `since:"7"`           // the patron left the queue because they found the answer
 
+	// AskedFor is the account that the patron asked for, which gets the first ring. Ringing anew clears it.
+	AskedFor string `since:"18" departure:"history"`
+
 	// Unattended is set once a waiting patron was notified that no staff are on duty.
 	Unattended bool `since:"5"`
 
@@ -173,8 +176,8 @@ type Chat struct {
 	// OptedOut means that the patron asked for NoStore, which a department can also impose.
 	OptedOut bool `since:"12"`
 
-	// Danger is set once a message of the patron suggests that they are in danger. It only stops
-	// automatic emails and quotes; see chat_withheld.go.
+	// Danger is set once a message of the patron suggests that they are in danger. It stops
+	// automatic emails and quotes (see chat_withheld.go), and overrides AskedFor.
 	Danger bool `since:"17"`
 
 	// WithheldSeq is the desk's seq when the chat last stopped being urgent, or 0. Earlier messages stay withheld.
@@ -445,13 +448,16 @@ type OpenChat struct {
 	MoreAnswers [MaxFormQuestions - MaxPreChatQuestions]FieldValue `since:"7"` // continues Answers
 
 	Danger bool `since:"17"` // see Chat.Danger; the front end decides
+
+	Staff string `since:"18"` // the account that the patron asks for
 }
 
-// asSent returns a copy without Node and Danger, so that a retry through another node compares equal.
+// asSent returns a copy without Node, Danger and Staff, so that a retry through another node compares equal.
 func (x *OpenChat) asSent() Command {
 	sent := *x
 	sent.Node = ""
 	sent.Danger = false
+	sent.Staff = ""
 	return &sent
 }
 
@@ -518,6 +524,9 @@ func (x *OpenChat) apply(s *state) (Result, error) {
 		OptedOut:        x.NoStore,
 	}
 
+	if s.isAskable(d.ID, x.Staff) {
+		chat.AskedFor = x.Staff
+	}
 	if x.Node != "" {
 		chat.Attached = []string{x.Node}
 	} else {

@@ -3,13 +3,14 @@
 package desk
 
 import (
-	"regexp"
 	"strings"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // emailRE matches an email address in group 1, or a URL, whose parts must not be taken for one. It
 // accepts only Latin letters, because Chinese text has no spaces around an address.
-var emailRE = regexp.MustCompile(`(?i)https?://\S+|` +
+var emailRE = lazyregexp.New(`(?i)https?://\S+|` +
 	`([\p{Latin}\d_][\p{Latin}\d_'+%=&-]*(?:\.[\p{Latin}\d_'+%=&-]+)*@(?:[\p{Latin}\d-]+\.)+\p{Latin}[\p{Latin}\d-]*\p{Latin})`)
 
 // EmailsIn returns the email addresses in a message. Apply depends on it, so a change to what it
@@ -20,7 +21,7 @@ func EmailsIn(text string) (addresses []string) {
 	}
 
 	text = strings.Map(foldAddressRune, text)
-	for _, match := range emailRE.FindAllStringSubmatch(text, -1) {
+	for _, match := range emailRE().FindAllStringSubmatch(text, -1) {
 		if ValidEmail(match[1]) {
 			addresses = append(addresses, match[1])
 		}

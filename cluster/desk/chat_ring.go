@@ -43,11 +43,15 @@ func (s *state) escalation(d *Department) []escalationStep {
 	return steps
 }
 
-// ring makes a waiting chat ring for everyone who is on duty and free, and starts its escalation.
-func (s *state) ring(chat *Chat) Result { return s.ringFirst(chat, "") }
+// ring makes a waiting chat ring for everyone who is on duty and free, or first for the account that
+// its patron asked for, and starts its escalation.
+func (s *state) ring(chat *Chat) Result { return s.ringFirst(chat, s.firstToRing(chat)) }
 
 // ringFirst is like ring, but if account is set, it rings only that account until the next step.
 func (s *state) ringFirst(chat *Chat, account string) Result {
+	if account != chat.AskedFor {
+		chat.AskedFor = ""
+	}
 	chat.Rings = 0
 	chat.Step = 0
 	chat.Rung = nil
@@ -215,11 +219,17 @@ func (s *state) ringAccounts(chat *Chat, accounts []string) Result {
 	return result
 }
 
-// ringFallbacks rings the fallbacks that haven't been rung yet.
+// ringFallbacks rings the fallbacks that haven't been rung yet. If the chat has rung only for the account
+// that its patron asked for, their colleagues come first.
 func (s *state) ringFallbacks(chat *Chat) Result {
-	if s.ringableDepartment(chat) == nil {
+	d := s.ringableDepartment(chat)
+	if d == nil {
 		return Result{}
 	}
+	if chat.ringsAlone() {
+		return s.ringAccounts(chat, slices.DeleteFunc(s.staffOf(d).free, chat.hasRungFor))
+	}
+
 	next := slices.DeleteFunc(s.nextFallbacks(chat), chat.hasRungFor)
 	if len(next) == 0 {
 		return Result{}
@@ -300,6 +310,9 @@ func (s *state) ringWaitingChats(account string, onlyNew bool) (result Result) {
 	for _, chat := range find[Chat](s, chatsIn(Waiting, "")) {
 		d := s.ringableDepartment(chat)
 		if d == nil || slices.Contains(chat.Declined, account) || (onlyNew && slices.Contains(chat.Rung, account)) {
+			continue
+		}
+		if chat.isReservedAgainst(account) {
 			continue
 		}
 		if _, known := free[d.ID]; !known {

@@ -14,6 +14,10 @@ type TagChat struct {
 	Chat   uint64
 	Tags   []string
 	Fields []FieldValue
+
+	// FromReply marks the tags of a saved reply. They are no action of their own, so they neither end the
+	// wrap-up nor replace what UndoChat would undo.
+	FromReply bool `since:"18"`
 }
 
 func (x *TagChat) apply(s *state) (Result, error) {
@@ -26,9 +30,9 @@ func (x *TagChat) apply(s *state) (Result, error) {
 		return Result{}, err
 	}
 
-	wrapsUp := len(x.Tags) > 0 && s.actorWrapsUp(chat)
+	wrapsUp := len(x.Tags) > 0 && !x.FromReply && s.actorWrapsUp(chat)
 	added, result, err := s.tag(chat, x.Tags)
-	if err == nil && len(added) > 0 {
+	if err == nil && len(added) > 0 && !x.FromReply {
 		s.recordUndo(chat, undoTag, added)
 		put(s, chat)
 	}

@@ -105,6 +105,9 @@ func (s *state) markDanger(chat *Chat, flagged bool) {
 	if flagged && !chat.Danger {
 		chat.Danger = true
 		s.stopAutomaticMail(chat)
+		if chat.ringsAlone() {
+			s.ringFallbacks(chat)
+		}
 	}
 }
 

@@ -18,14 +18,15 @@ const (
 		OwnerLossNotified Since Step Rung RingAcked Declined Silent CloseReason ToTag Fields ContactUntil Promise Score Comment
 		Undo NoStore Masked EmailFromPatron Verified Code Partner FollowUp Settled Unrated With Unattended Lapsed OtherNames
 		Invited Helped ImportedTicket OutOfReach MailWithheld Undecided Owed ReleasedBy HadStaffEmail OptedOut ClearedSeq LeftSeq
-		PatronSeen StaffEmailSeq Danger TranscriptLink WithheldSeq RetiredEmails BeforeAnswer`
+		PatronSeen StaffEmailSeq Danger TranscriptLink WithheldSeq RetiredEmails BeforeAnswer AskedFor`
 
 	ticketOrder = `
 		Number Department State Subject Name Email Verified Cc Listed Others Locale Assignee Chat Tags Merged Links Failed By
 		Opened Updated ClosedAt Entries Unread Acked Waiting WaitingSince AnsweredAt LeftAs LeftAt NoAnswer OpenFor Check
 		SnoozedUntil SnoozedBy Back Spam KeptFor StandsIn Missed With HandedOverBy HandedOverFrom FormerDepartments Channel
 		FirstReply WasClosedAt OtherNames CarriedTags CarriedFields Phone PhoneHash Via SplitFrom ImportedChat Parent Forwards
-		SubjectFrom Fields Question Parts ReadMarks Erasure Quiet Origin Merge CarriedOwner LastChange Untagged`
+		SubjectFrom Fields Question Parts ReadMarks Erasure Quiet Origin Merge CarriedOwner LastChange Untagged RemindedAt
+		AskedFor`
 
 	ticketEntryOrder = `
 		Ticket N Seq At Kind From By Name Email Text Truncated Blob BlobSize Files Variants Auto Auth Held Problems MessageID Cc

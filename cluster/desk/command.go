@@ -217,8 +217,11 @@ var commandList = []commandGroup{
 		{"VoteFAQ", &VoteFAQ{}},
 	}},
 	{level18, varies, []namedCommand{
+		{"RequestHelp", &RequestHelp{}},
 		{"UndoTicketChange", &UndoTicketChange{}},
 	}},
+	{level18, ManageDesk, []namedCommand{{"SetLinkProxy", &SetLinkProxy{}}}},
+	{level18, NodeOperations, []namedCommand{{"ReportSilentTeam", &ReportSilentTeam{}}}},
 	{0, ManageDesk, []namedCommand{
 		{"AddAPIKey", &AddAPIKey{}},
 		{"AddWebhook", &AddWebhook{}},

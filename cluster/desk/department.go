@@ -85,6 +85,8 @@ type Department struct {
 	// The lead's notice for the department's members. Patrons never get it.
 	StaffNotice      string `since:"16" text:"words"`
 	StaffNoticeUntil Time   `since:"16" rewind:"keep"` // when StaffNotice is deleted
+
+	EmailRules []EmailRule `since:"18"` // in the order in which they are tried
 }
 
 // PatronName returns the name shown to patrons: PublicName, or Name if that is empty.
@@ -177,7 +179,7 @@ func (x *SetDepartment) apply(s *state) (Result, error) {
 		}
 	}
 
-	if err := firstError(s.checkFields(&d), s.checkQueueSettings(&d), d.checkPartnerService()); err != nil {
+	if err := firstError(s.checkFields(&d), s.checkQueueSettings(&d), s.checkEmailRules(&d), d.checkPartnerService()); err != nil {
 		return Result{}, err
 	}
 

@@ -4,9 +4,10 @@ package desk
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // PersonNameFlag records whether the author of a custom field says that it holds a person's name.
@@ -25,13 +26,13 @@ func (c PersonNameFlag) valid() bool {
 }
 
 // nameField matches the usual names and labels of fields that hold a person's name.
-var nameField = regexp.MustCompile(`(?i)^(?:your|patron|full|first|last|given|family|preferred|sur)?[ _-]?name$`)
+var nameField = lazyregexp.New(`(?i)^(?:your|patron|full|first|last|given|family|preferred|sur)?[ _-]?name$`)
 
 // namesIn returns those values of custom fields that are names. d may be nil.
 func (d *Department) namesIn(values []FieldValue) (names []string) {
 	for _, v := range values {
 		choice := cmp.Or(d.CustomField(v.Name), &CustomField{}).HoldsName
-		if choice == PersonNameYes || (choice == PersonNameByLabel && nameField.MatchString(v.Name)) {
+		if choice == PersonNameYes || (choice == PersonNameByLabel && nameField().MatchString(v.Name)) {
 			names = append(names, v.Value)
 		}
 	}
@@ -66,7 +67,7 @@ func (a PreChatSpan) parse(src ReadTx, d *Department, text string) (fields []Fie
 		case line == "", answer.choice == PersonNameNo:
 			isName = false
 		case answer.known:
-			isName = marked || answer.choice == PersonNameYes || nameField.MatchString(answer.Name)
+			isName = marked || answer.choice == PersonNameYes || nameField().MatchString(answer.Name)
 		case marked, asksForNameElsewhere(src, line):
 			isName = true
 			for _, start := range valueStarts(line) { // the label may contain punctuation too
@@ -74,7 +75,7 @@ func (a PreChatSpan) parse(src ReadTx, d *Department, text string) (fields []Fie
 			}
 		case answer.Name == "", strings.HasPrefix(line, " "): // the previous answer continues
 		default:
-			isName = nameField.MatchString(answer.Name)
+			isName = nameField().MatchString(answer.Name)
 		}
 
 		if isName {

@@ -14,6 +14,7 @@ type DepartureImpact struct {
 	Unstaffed []string // left with no one to answer their tickets
 	Rotas     []string // with shifts that are skipped
 	Routes    []string // with form routes that are skipped
+	Rules     []string // with email rules that are skipped in part
 	Fallbacks []string // that lose a fallback for their chats
 	Stranded  []string // names of staff who have no other active department
 }
@@ -51,9 +52,7 @@ func (r Reader) StaffDeparture(next *Staff) (x DepartureImpact) {
 		isStale := func(route OptionRoute) bool {
 			return route.Assignee == p.Account && leavesQueue(cmp.Or(route.Department, d.ID))
 		}
-		if d.hasRoute(isStale) {
-			x.Routes = append(x.Routes, d.Name)
-		}
+		x.addStaleRoutes(d, isStale)
 
 		if p.worksAs(RoleTrainee) && !next.worksAs(RoleTrainee) && slices.Contains(d.Fallbacks, p.Account) {
 			x.Fallbacks = append(x.Fallbacks, d.Name)
@@ -76,9 +75,7 @@ func (r Reader) DepartmentDeparture(archived *Department) (x DepartureImpact) {
 	var answering []string
 	for _, d := range activeDepartments(r.src) {
 		answering = append(answering, d.AnsweringDepartments()...)
-		if d.hasRoute(func(route OptionRoute) bool { return route.Department == id }) {
-			x.Routes = append(x.Routes, d.Name)
-		}
+		x.addStaleRoutes(d, func(route OptionRoute) bool { return route.Department == id })
 		if slices.Contains(fallbacksOf(r.src, d), "#"+id) {
 			x.Fallbacks = append(x.Fallbacks, d.Name)
 		}
@@ -96,6 +93,12 @@ func activeDepartments(src ReadTx) []*Department {
 	return slices.DeleteFunc(scan[Department](src, Range{}), func(d *Department) bool { return d.Archived })
 }
 
-func (d *Department) hasRoute(match func(OptionRoute) bool) bool {
-	return slices.ContainsFunc(d.Questions, func(q CustomField) bool { return slices.ContainsFunc(q.Routes, match) })
+// addStaleRoutes lists d if any of its form routes or email rules is stale.
+func (x *DepartureImpact) addStaleRoutes(d *Department, isStale func(OptionRoute) bool) {
+	if slices.ContainsFunc(d.Questions, func(q CustomField) bool { return slices.ContainsFunc(q.Routes, isStale) }) {
+		x.Routes = append(x.Routes, d.Name)
+	}
+	if slices.ContainsFunc(d.EmailRules, func(r EmailRule) bool { return isStale(r.Route()) }) {
+		x.Rules = append(x.Rules, d.Name)
+	}
 }

@@ -3,9 +3,10 @@
 package desk
 
 import (
-	"regexp"
 	"slices"
 	"strings"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // FormerTag is an earlier name of a tag. Renaming rewrites no records, so stored tags are resolved
@@ -154,6 +155,24 @@ func (d *Department) allowsTag(tag string) bool {
 	return isPlainText(tag, 64) && (d == nil || len(d.Tags) == 0 || slices.Contains(d.Tags, d.CurrentTag(tag)))
 }
 
+// ResolveTags returns the names under which tags that were chosen elsewhere, as for a saved reply, can be
+// added to d's records, and the tags that d lacks. It ignores case. d may be nil.
+func (d *Department) ResolveTags(tags []string) (allowed, lacking []string) {
+	for _, tag := range d.CurrentTags(tags) {
+		if d != nil && !slices.Contains(d.Tags, tag) && containsFold(d.Tags, tag) {
+			tag = d.Tags[indexFold(d.Tags, tag)]
+		}
+
+		switch {
+		case !d.allowsTag(tag):
+			lacking = append(lacking, tag)
+		case !d.repeatsTag(allowed, tag):
+			allowed = append(allowed, tag)
+		}
+	}
+	return allowed, lacking
+}
+
 // SplitTags splits typed tags at commas, except inside a number or a name of a tag on the list. d may
 // be nil.
 func (d *Department) SplitTags(text string) (tags []string) {
@@ -169,12 +188,12 @@ func (d *Department) SplitTags(text string) (tags []string) {
 }
 
 // commaOrNumber matches a comma, or a number with thousands separators.
-var commaOrNumber = regexp.MustCompile(`,|\b\d{1,3}(,\d{3})+\b`)
+var commaOrNumber = lazyregexp.New(`,|\b\d{1,3}(,\d{3})+\b`)
 
 // splitAtCommas splits text at each comma that is not a thousands separator, as in "1,000 books".
 func splitAtCommas(text string) (parts []string) {
 	start := 0
-	for _, match := range commaOrNumber.FindAllStringIndex(text, -1) {
+	for _, match := range commaOrNumber().FindAllStringIndex(text, -1) {
 		if text[match[0]] == ',' {
 			parts = append(parts, text[start:match[0]])
 			start = match[1]

@@ -25,11 +25,13 @@ type ErasureTally struct {
 	Delivered        uint64 // those of Mails that a remote server has already accepted
 	Files            uint64 // files sent in chats, and original emails with their attachments
 	Mentions         uint64 // other people's records that mentioned the person
+
+	EmailRules uint64 `since:"18"` // those that named the person's address
 }
 
 // Records returns how many records lose their content.
 func (t ErasureTally) Records() uint64 {
-	return t.Chats + t.Messages + t.Tickets + t.Entries + t.Mails + t.Mentions
+	return t.Chats + t.Messages + t.Tickets + t.Entries + t.Mails + t.Mentions + t.EmailRules
 }
 
 // Erasure is the permanent record of an erasure. It never identifies the patron.

@@ -5,6 +5,7 @@ package desk_test
 import (
 	"fmt"
 	"testing"
+	"time"
 
 	"refdesk/cluster/desk"
 )
@@ -33,4 +34,18 @@ func TestErasureOfMissedChatsMatchesPreview(t *testing.T) {
 	if err != nil || got != want {
 		t.Errorf("tally = %+v, %v, want %+v", got, err, want)
 	}
+}
+
+func TestErasurePreviewCountsEachEmailOnce(t *testing.T) {
+	s := newQueueStore(t)
+	s.receiveWithFile(0, miaAddress, "", "thesis")
+	s.receiveWithFile(0, miaAddress, "", "grades")
+	s.do(node, sendDigest(s.digestsAfter(5 * time.Second)[0])) // it names both tickets
+
+	got := s.erasePersonFully(desk.Person{Email: miaAddress}).Tally
+	s.view(byAdmin, func(r desk.Reader) {
+		if want := r.Erasures(1)[0].Tally; got != want || got.Mails != 1 {
+			t.Errorf("preview = %+v, want one email and the tally %+v", got, want)
+		}
+	})
 }

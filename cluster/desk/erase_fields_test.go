@@ -17,7 +17,7 @@ import (
 // mention adds xyzzy to the text of a field.
 func mention(field string, text *string) {
 	isAddress := slices.Contains([]string{".Email", ".Cc", ".Listed", ".Failed", ".Recipients"}, path.Ext(field))
-	if isAddress || field == "mail-out.To" {
+	if isAddress || field == "mail-out.To" || field == "department.EmailRules.Sender" {
 		*text = xyzzy.Email
 	} else {
 		add(text, " of "+xyzzy.Name)

@@ -3,6 +3,7 @@
 package desk_test
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -119,6 +120,56 @@ func TestJointEntriesStayWithRemainingPatron(t *testing.T) {
 			}
 			s.assertKept(false, "Waive", "Can you check?", "invoice", savedHash("licence"))
 		})
+	}
+}
+
+// Three patrons' tickets were merged into Mia's. Her erasure moves the joint entries to the tutor's ticket.
+func TestRedactionReachesMovedJointEntries(t *testing.T) {
+	const secret = "my door code is glockenspiel and nobody else knows it"
+	for _, source := range []string{"email", "chat"} {
+		for _, unmerged := range []bool{false, true} {
+			for _, byWord := range []bool{false, true} {
+				t.Run(fmt.Sprintf("%s/unmerged=%t/word=%t", source, unmerged, byWord), func(t *testing.T) {
+					s := newShift(t)
+					erased := s.receiveWithFile(0, miaAddress, "Mia Lindqvist", "thesis").Ticket
+					keeper := s.receiveWithFile(0, tutorAddress, "Tova Okafor", "grades").Ticket
+
+					var third uint64
+					if source == "chat" {
+						chat := s.do(mia, &desk.OpenChat{ID: "1", Department: "reference", Question: secret, Email: "cy@patron.test", Node: "n0"}).Chat
+						s.do(ana, &desk.ClaimChat{Chat: chat})
+						third = s.do(ana, &desk.OpenTicket{Chat: chat}).Ticket
+					} else {
+						third = s.do(node, &desk.AskQuestion{ID: "1", Department: "reference", Question: secret, Email: "cy@patron.test"}).Ticket
+					}
+
+					s.do(ana, &desk.MergeTickets{Ticket: keeper, Into: erased})
+					s.do(ana, &desk.MergeTickets{Ticket: third, Into: erased})
+					s.do(ana, &desk.AddNote{Ticket: erased, Text: "For the porter:\n> " + secret})
+					s.do(ana, &desk.ForwardTicket{Ticket: erased, To: []string{serviceDesk}, Text: "Can you check?\n> " + secret})
+					s.forwardAll(erased)
+					if unmerged {
+						s.do(ana, &desk.UnmergeTicket{Ticket: keeper})
+						s.do(ana, &desk.UnmergeTicket{Ticket: third})
+					}
+
+					s.erasePersonFully(desk.Person{Email: miaAddress})
+					s.view(ana, func(r desk.Reader) {
+						if got := joinEntryTexts(r.WholeThread(must1(r.Ticket(keeper)))); strings.Count(got, secret) < 2 {
+							t.Fatalf("the tutor's thread = %q, want the note and the forward in it", got)
+						}
+					})
+
+					redaction := &desk.RedactTicket{Ticket: third, Entry: 1}
+					if byWord {
+						redaction = &desk.RedactTicket{Ticket: third, Word: "glockenspiel"}
+					}
+					s.do(ana, redaction)
+					s.assertKept(false, "glockenspiel")
+					s.assertKept(true, "For the porter", "Can you check?")
+				})
+			}
+		}
 	}
 }
 

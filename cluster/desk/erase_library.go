@@ -66,7 +66,8 @@ func (c *erasureCounter) reviewLibraryTexts() {
 	reviewTexts(c, func(*importItem) KeptText { return KeptText{Kind: KeptImportUndo} })
 
 	reviewTexts(c, func(d *Department) KeptText {
-		d.StaffNotice = "" // see scrubStaffNotice
+		d.StaffNotice = "" // see scrubDepartment
+		c.tally.EmailRules += c.person.removeEmailRules(d)
 		return KeptText{KeptDepartment, d.ID}
 	})
 	reviewTexts(c, func(s *Setting) KeptText {
@@ -105,10 +106,9 @@ func (c *erasureCounter) reviewLibraryTexts() {
 // reviewTexts lists the records of a table in which any string mentions the person. describe names a
 // record, and clears those of its fields that the erasure does change.
 func reviewTexts[T any, P recordPointer[T]](c *erasureCounter, describe func(P) KeptText) {
-	mayMention := c.person.recordFilter()
 	mentions := func(text string) bool {
 		isSlug := validName(text) && strings.ContainsAny(text, "-._")
-		return (isSlug && c.person.inSlug(text)) || (mayMention([]byte(text)) && c.person.redactFrom(&text))
+		return (isSlug && c.person.inSlug(text)) || (c.mayMention([]byte(text)) && c.person.redactFrom(&text))
 	}
 
 	for x := range each[T, P](c.src, Range{}) {

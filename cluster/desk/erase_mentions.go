@@ -92,7 +92,7 @@ func searches() []tableSearch {
 		redactingSearch[QuestionText](500),
 	}
 	all = slices.Concat(all, slugSearches(), faqHistorySearches())
-	return append(all, searchEach(100, false, (*eraser).scrubStaffNotice))
+	return append(all, searchEach(100, false, (*eraser).scrubDepartment))
 }
 
 // searchPage searches the next page of a table and reports whether there is more.
@@ -312,7 +312,13 @@ func (r *eraser) scrubUrgent(u *UrgentChat) {
 	r.emitChat(chat, false, Event{Kind: ContactChanged})
 }
 
-func (r *eraser) scrubStaffNotice(d *Department) {
+// scrubDepartment removes the email rules that name the person's address, and redacts the notice for staff.
+func (r *eraser) scrubDepartment(d *Department) {
+	if n := r.work.Person.removeEmailRules(d); n > 0 {
+		r.erasure.Tally.EmailRules += n
+		put(r.state, d)
+		r.emitDepartment(d)
+	}
 	if r.redact(d) {
 		putRedacted(r, d)
 		r.emitDepartment(d)

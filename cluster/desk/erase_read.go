@@ -84,6 +84,7 @@ func (r Reader) PlanErasure(x *Erase) (ErasurePlan, error) {
 
 	work := erasing{Person: x.Person, Tickets: tickets, Contacts: contactsOf(r.src, tickets)}
 	c := &erasureCounter{reader: r, src: r.src, person: x.Person, seen: map[uint64]bool{}, changed: map[uint64]uint64{}}
+	c.mails = map[uint64]bool{}
 	c.patron = work.patron()
 	if number != 0 {
 		c.add(number)
@@ -129,6 +130,7 @@ type erasureCounter struct {
 	person Person
 	patron patron
 	seen   map[uint64]bool // chats and tickets already counted
+	mails  map[uint64]bool // outgoing emails already counted
 	tally  ErasureTally
 	review ErasureReview
 	joint  []jointEntry // of the tickets that were counted
@@ -137,6 +139,10 @@ type erasureCounter struct {
 	inherited []uint64
 	rescued   []EntryRef        // other patrons' entries in the tickets that were counted
 	changed   map[uint64]uint64 // by ticket, the first entry that loses something; 0 = any may
+
+	// These filter encoded records for a person. mayConcern accepts at least what the other two do, and
+	// spares most records both of them.
+	mayMention, mayResemble, mayConcern func(data []byte) bool
 }
 
 // add counts a chat or ticket and the records erased with it.
@@ -160,7 +166,7 @@ func (c *erasureCounter) addChat(chat *Chat) {
 
 	c.tally.Chats++
 	for _, m := range systemMailsOf(c.src, chat.Number) {
-		c.tally.countMail(m)
+		c.addMail(m)
 	}
 
 	for range each[ChatMessage](c.src, Range{Prefix: string(chatKey(chat.Number))}) {
@@ -214,12 +220,20 @@ func (c *erasureCounter) addTicket(t *Ticket) {
 		}
 	}
 	for _, m := range scan[MailOut](c.src, Range{Index: byChat, Prefix: string(key("").num(t.Number))}) {
-		c.tally.countMail(m)
+		c.addMail(m)
 	}
 	if c.person.sparesTicketChat(c.src, t) {
 		c.review.Chats = append(c.review.Chats, t.Chat)
 	} else if t.Chat != 0 {
 		c.add(t.Chat)
+	}
+}
+
+// addMail counts an outgoing email once, although a queue notification may name several tickets.
+func (c *erasureCounter) addMail(m *MailOut) {
+	if !c.mails[m.ID] {
+		c.mails[m.ID] = true
+		c.tally.countMail(m)
 	}
 }
 
@@ -279,33 +293,39 @@ func (c *erasureCounter) reviewJointEntries() {
 // addPerson counts the person's own chats and tickets, then mentions in other records.
 func (c *erasureCounter) addPerson() {
 	matcher := c.person.matcher()
+	c.mayMention = matcher.Filter()
+	c.mayResemble = matcher.NearFilter()
+	c.mayConcern = matcher.EitherFilter()
+
+	nearlyNamed := func(name string) bool { return c.mayMention([]byte(name)) && matcher.NearlyNamed(name) }
+	tagged := newJoinedTags(c.person)
 	var near []ErasureNearMatch
 
 	for chat := range each[Chat](c.src, Range{}) {
+		tagged.check(EraseChat, chat.Number, chat.Tags)
 		if c.person.owns(chat.Name, chat.Email) {
 			c.add(chat.Number)
-		} else if matcher.NearlyNamed(chat.Name) {
+		} else if nearlyNamed(chat.Name) {
 			near = append(near, ErasureNearMatch{EraseChat, chat.Number, chat.Name})
 		}
 	}
 
 	for t := range each[Ticket](c.src, Range{}) {
+		tagged.check(EraseTicket, t.Number, t.Tags)
 		if c.person.selectsTicket(t) {
 			c.add(t.Number)
-		} else if matcher.NearlyNamed(t.Name) {
+		} else if nearlyNamed(t.Name) {
 			near = append(near, ErasureNearMatch{EraseTicket, t.Number, t.Name})
 		}
 	}
 
 	c.review.NearMatches = slices.DeleteFunc(near, func(m ErasureNearMatch) bool { return c.seen[m.Number] })
-	c.addMentions()
+	c.addMentions(tagged)
 }
 
 // addSharedEntries counts the person's messages and mentions in other patrons' tickets, and lists the
 // files that are kept there.
 func (c *erasureCounter) addSharedEntries(level uint64) {
-	mayMention := c.person.recordFilter()
-	mayResemble := c.person.matcher().NearFilter()
 	var quotedIn uint64 // the ticket whose later emails may quote the person
 
 	for e := range each[TicketEntry](c.src, Range{}) {
@@ -324,7 +344,7 @@ func (c *erasureCounter) addSharedEntries(level uint64) {
 
 		text := e.Text
 		mentioned := false
-		if data := encode(nil, e); mayMention(data) || mayResemble(data) {
+		if data := encode(nil, e); c.mayConcern(data) && (c.mayMention(data) || c.mayResemble(data)) {
 			c.reviewRecord(e.Ticket, e)
 			mentioned = c.person.leaveEntry(c.src, e, level)
 		}
@@ -363,34 +383,33 @@ func (c *erasureCounter) addFAQs() {
 }
 
 // addMentions counts other people's records that mention the person.
-func (c *erasureCounter) addMentions() {
-	level := FeatureLevel(c.src)
-	countMentions(c, func(chat *Chat) (uint64, record) { return chat.Number, chat })
-	countMentions(c, func(t *Ticket) (uint64, record) { return t.Number, t })
-	countMentions(c, func(m *ChatMessage) (uint64, record) { return m.Chat, m })
-	countMentions(c, func(f *File) (uint64, record) { return f.Chat, f })
-	countMentions(c, func(d *Draft) (uint64, record) { return d.Ticket, d })
-	countMentions(c, func(d *NewTicketDraft) (uint64, record) { return 0, d })
-	countMentions(c, func(p *FAQProposal) (uint64, record) { return p.Number, p })
-	countMentions(c, func(m *DirectMessage) (uint64, record) { return 0, m })
-	countMentions(c, func(d *AccountData) (uint64, record) { return 0, d })
+func (c *erasureCounter) addMentions(tagged *joinedTags) {
+	countMentions(c, func(chat *Chat) uint64 { return chat.Number })
+	countMentions(c, func(t *Ticket) uint64 { return t.Number })
+	countMentions(c, func(m *ChatMessage) uint64 { return m.Chat })
+	countMentions(c, func(f *File) uint64 { return f.Chat })
+	countMentions(c, func(d *Draft) uint64 { return d.Ticket })
+	countMentions[NewTicketDraft](c, nil)
+	countMentions(c, func(p *FAQProposal) uint64 { return p.Number })
+	countMentions[DirectMessage](c, nil)
+	countMentions[AccountData](c, nil)
 
 	c.addFAQs()
 	c.addFAQHistory()
-	c.addSharedEntries(level)
-	c.reviewJoinedTags()
+	c.addSharedEntries(FeatureLevel(c.src))
+	c.reviewJoinedTags(tagged)
 
-	countMentions(c, func(faq *FAQ) (uint64, record) { return 0, &FAQ{Also: faq.Also} })
-	countMentions(c, func(x *Stanza) (uint64, record) { return 0, x })
-	countMentions(c, func(x *Presence) (uint64, record) { return 0, x })
-	countMentions(c, func(m *RoomMessage) (uint64, record) { return 0, m })
-	countMentions(c, func(x *Room) (uint64, record) { return 0, x })
-	countMentions(c, func(u *UrgentChat) (uint64, record) { return u.Chat, u })
-	countMentions(c, func(p *PendingTicket) (uint64, record) { return p.Chat, p })
-	countMentions(c, func(b *faqBefore) (uint64, record) { return 0, &FAQ{Also: b.Was.Also} })
-	countMentions(c, func(i *Import) (uint64, record) { return 0, i })
-	countMentions(c, func(t *QuestionText) (uint64, record) { return 0, t })
-	countMentions(c, func(d *Department) (uint64, record) { return 0, &Department{StaffNotice: d.StaffNotice} })
+	countMentionsInPart(c, func(faq *FAQ) record { return &FAQ{Also: faq.Also} })
+	countMentions[Stanza](c, nil)
+	countMentions[Presence](c, nil)
+	countMentions[RoomMessage](c, nil)
+	countMentions[Room](c, nil)
+	countMentions(c, func(u *UrgentChat) uint64 { return u.Chat })
+	countMentions(c, func(p *PendingTicket) uint64 { return p.Chat })
+	countMentionsInPart(c, func(b *faqBefore) record { return &FAQ{Also: b.Was.Also} })
+	countMentions[Import](c, nil)
+	countMentions[QuestionText](c, nil)
+	countMentionsInPart(c, func(d *Department) record { return &Department{StaffNotice: d.StaffNotice} })
 	c.reviewLibraryTexts()
 }
 
@@ -406,28 +425,38 @@ func (p Person) leaveRecord(src ReadTx, x record, level uint64) (found bool) {
 	return p.redactMentions(src, x, level) || found
 }
 
-// countMentions counts the records of a table that mention the person. part returns the number of a
-// record's chat or ticket, and the data to search. Records of chats and tickets that were already
-// counted are skipped.
-func countMentions[T any, P recordPointer[T]](c *erasureCounter, part func(P) (of uint64, x record)) {
-	level := FeatureLevel(c.src)
-	mentions := c.person.recordFilter()
-	mayResemble := c.person.matcher().NearFilter()
-	for r := range each[T, P](c.src, Range{}) {
-		of, x := part(r)
-		if c.seen[of] {
-			continue
+// countMentions counts the records of a table that mention the person. numberOf returns the number of a
+// record's chat or ticket, and is nil if the table belongs to neither.
+func countMentions[T any, P recordPointer[T]](c *erasureCounter, numberOf func(P) uint64) {
+	for x := range eachMatching[T, P](c.src, c.mayConcern) {
+		var number uint64
+		if numberOf != nil {
+			number = numberOf(x)
 		}
-		if data := encode(nil, x); !mentions(data) {
-			if of != 0 && mayResemble(data) {
-				c.reviewRecord(of, x)
-			}
-			continue
-		}
+		c.countMention(number, x)
+	}
+}
 
-		c.reviewRecord(of, x)
-		if c.person.leaveRecord(c.src, x, level) {
+// countMentionsInPart is countMentions for a table in which an erasure changes only a part of each record.
+func countMentionsInPart[T any, P recordPointer[T]](c *erasureCounter, part func(P) record) {
+	for x := range each[T, P](c.src, Range{}) {
+		c.countMention(0, part(x))
+	}
+}
+
+// countMention counts and reviews a record, unless its chat or ticket was already counted.
+func (c *erasureCounter) countMention(number uint64, x record) {
+	if c.seen[number] {
+		return
+	}
+
+	switch data := encode(nil, x); {
+	case c.mayMention(data):
+		c.reviewRecord(number, x)
+		if c.person.leaveRecord(c.src, x, FeatureLevel(c.src)) {
 			c.tally.Mentions++
 		}
+	case number != 0 && c.mayResemble(data):
+		c.reviewRecord(number, x)
 	}
 }

@@ -122,6 +122,7 @@ const (
 	MailAccountProblem    EventKind = "mail-trouble"      // Value = id of the account; N = 0: it can't send or read; N > 0: its secret expires in N days
 	LibraryChanged        EventKind = "library-changed"   // Staff(by, "" = the administrator); Value = id: created, changed or removed
 	BackupProblem         EventKind = "backup-trouble"    // Node: the nightly backup failed there, or the last one is too old
+	HelpRequested         EventKind = "help-requested"    // Staff(by); Chat or Ticket with Department, or none of them: see RequestHelp
 	WebhookChanged        EventKind = "webhook"           // Staff(by, "" = the administrator); Value = id: it was added, removed or gets a test message
 )
 

@@ -31,6 +31,12 @@ const (
 	// featureHoldingKeepsMissed keeps the patron of a missed chat waiting after a holding reply in its ticket.
 	featureHoldingKeepsMissed feature = level18
 
+	// featureSavedReplyActions lets a saved reply carry tags and a status; see Reader.DraftStatus.
+	featureSavedReplyActions feature = level18
+
+	// featureSilentTeams reminds staff of unanswered forwards, and restarts the wait when one is resent.
+	featureSilentTeams feature = level18
+
 	// featureChangedVotes lets a visitor replace their vote on an FAQ; see VoteFAQ.Changed.
 	featureChangedVotes feature = level18
 
@@ -59,11 +65,23 @@ const (
 	// featureRedactInLinks also redacts a word where a link has it in encoded form.
 	featureRedactInLinks feature = level18
 
+	// featureRedactInItalics also redacts a phrase that the underscores of italics interrupt.
+	featureRedactInItalics feature = level18
+
+	// featureAskForStaff lets a patron ask for a member of staff; see staff_askable.go.
+	featureAskForStaff feature = level18
+
+	// featureLargeReplyFiles lets a reply or note have more files than an email carries; see SplitLinkedFiles.
+	featureLargeReplyFiles feature = level18
+
 	// featureStrictCopies compares the subject and the files of an email whose Message-ID is known.
 	featureStrictCopies feature = level18
 
 	// featureNotifyOtherDepartment notifies a department of an email that made no ticket there.
 	featureNotifyOtherDepartment feature = level18
+
+	// featureTimedMessageIDs lets the Message-ID of a ticket's email contain its entry's time.
+	featureTimedMessageIDs feature = level18
 
 	// featureStaffForwardsNoFlood opens a ticket for each forward from staff, however many they send.
 	featureStaffForwardsNoFlood feature = level18
@@ -74,6 +92,9 @@ const (
 	// featureStagedRotas lets SetImport hold the file of a rota.
 	featureStagedRotas feature = level18
 
+	// featureHelpRequests lets a webhook subscribe to HelpRequestedType.
+	featureHelpRequests feature = level18
+
 	// featureSweepSent lets the leader delete notices, and erased or anonymised emails, from Sent folders.
 	featureSweepSent feature = level18
 
@@ -82,4 +103,7 @@ const (
 
 	// featureStageAnyImport also stages the saved replies of staff who are not leads, and UndetectedConversations.
 	featureStageAnyImport feature = level18
+
+	// featureEmailRules stores Department.EmailRules, which sort incoming email.
+	featureEmailRules feature = level18
 )

@@ -78,13 +78,13 @@ func (f *File) unsent() bool {
 }
 
 // newFile validates and sanitises a sender's untrusted file metadata.
-func (s *state) newFile(id, hash, name, mediaType string, size uint64) (*File, error) {
+func (s *state) newFile(id, hash, name, mediaType string, size, limit uint64) (*File, error) {
 	switch {
 	case !validFileID(id):
 		return nil, refuseField(Invalid, FieldFile)
 	case !isHexHash(hash):
 		return nil, refuseField(Invalid, FieldHash)
-	case size > MaxFile:
+	case size > limit:
 		return nil, refuseField(Invalid, FieldSize)
 	}
 	return &File{ID: id, Hash: hash, Name: cleanFileName(name, s.maskLiveCards), Type: fileType(mediaType), Size: size}, nil

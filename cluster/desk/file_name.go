@@ -4,11 +4,11 @@ package desk
 
 import (
 	"cmp"
-	"regexp"
 	"strings"
 	"unicode"
 
 	"refdesk/cluster/desk/internal/mask"
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // SafeFileName makes a file name safe to display and to save on any system. It keeps only the last
@@ -23,12 +23,12 @@ func SafeFileName(name string) string {
 func FileName(name string) string { return storedFileName(flattenFileName(name)) }
 
 // pathPrefix matches the start of an absolute or explicitly relative path.
-var pathPrefix = regexp.MustCompile(`^(?:[A-Za-z]:|\.{1,2}|~)?[/\\]`)
+var pathPrefix = lazyregexp.New(`^(?:[A-Za-z]:|\.{1,2}|~)?[/\\]`)
 
 // flattenFileName removes invisible characters, and replaces the slashes of a name that is not a path.
 // Apply must not call it, because released logs were applied without it.
 func flattenFileName(name string) string {
-	isPath := pathPrefix.MatchString(strings.TrimSpace(name))
+	isPath := pathPrefix().MatchString(strings.TrimSpace(name))
 	return strings.Map(func(r rune) rune {
 		switch {
 		case unicode.Is(unicode.Cf, r) && !unicode.Is(unicode.Join_Control, r): // Persian needs the joiners

@@ -25,7 +25,12 @@ func (x *AddFile) apply(s *state) (Result, error) {
 		return Result{}, err
 	}
 
-	f, err := s.newFile(x.File, x.Hash, x.Name, x.Type, x.Size)
+	limit := uint64(MaxFile)
+	if x.ForDraft && s.has(featureLargeReplyFiles) {
+		limit = MaxReplyFile
+	}
+
+	f, err := s.newFile(x.File, x.Hash, x.Name, x.Type, x.Size, limit)
 	if err != nil {
 		return Result{}, err
 	}
@@ -174,6 +179,9 @@ func (s *state) sendFile(chat *Chat, x *PostFile, addChatMessage func(ChatMessag
 	if err != nil {
 		return Result{}, err
 	}
+	if f.Size > MaxFile { // it was uploaded for a ticket
+		return Result{}, refuseField(Invalid, FieldSize)
+	}
 	if err := s.checkFileLimits(chat, f); err != nil {
 		return Result{}, err
 	}
@@ -208,7 +216,7 @@ func (s *state) fileToSend(x *PostFile) (*File, error) {
 		size = f.Size
 	}
 
-	f, err := s.newFile(x.File, hash, name, mediaType, size)
+	f, err := s.newFile(x.File, hash, name, mediaType, size, MaxFile)
 	if err != nil {
 		return nil, err
 	}

@@ -87,7 +87,11 @@ func (x *ImportSavedReply) apply(s *state) (Result, error) {
 	i := &importItem{Import: x.Import, Kind: ImportedSavedReplies, Owner: savedReply.Owner, Name: savedReply.Name}
 	if old := get[SavedReply](s, savedReply.key()); old != nil {
 		i.Was = old.Text
-		savedReply.Holding = savedReply.Holding || old.Holding // import files have no such column
+
+		// Import files have no columns for these.
+		savedReply.Holding = savedReply.Holding || old.Holding
+		savedReply.Tags = old.Tags
+		savedReply.Status = old.Status
 	}
 
 	result, err := (&SetSavedReply{SavedReply: savedReply}).apply(s)

@@ -4,8 +4,9 @@ package desk
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // OtherAddress is an alternative contact address found in an email, or a classification of its From
@@ -84,13 +85,13 @@ func (t *Ticket) Identity() string {
 	return ""
 }
 
-var noReplyPattern = regexp.MustCompile(
+var noReplyPattern = lazyregexp.New(
 	`(?i)^(([^@]*[-+_.])?(no[-_.]?reply|do[-_.]?not[-_.]?reply|ne[-_.]?pas[-_.]?repondre|no[-_.]?responder)|` +
 		`mailer-daemon|postmaster|bounces?)([-+_.].*|\d*)@`)
 
 // IsNoReplyAddress reports whether addr looks like a no-reply address. Apply depends on it through
 // Ticket.Identity, for example in a merge, so a change to the pattern needs a feature level.
-func IsNoReplyAddress(addr string) bool { return noReplyPattern.MatchString(addr) }
+func IsNoReplyAddress(addr string) bool { return noReplyPattern().MatchString(addr) }
 
 // updateReplyTo updates the ticket's Reply-To suggestion from a later email by the requester.
 func (t *Ticket) updateReplyTo(x *IngestMail) {

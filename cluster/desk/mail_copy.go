@@ -100,10 +100,11 @@ func (s *state) addCopy(x *IngestMail, e *TicketEntry) Result {
 }
 
 // isInDepartment reports whether a ticket is now in the department that receives the email addressed to
-// department. It follows merges.
+// department, or was sorted by one of its email rules. It follows merges.
 func (s *state) isInDepartment(ticket uint64, department string) bool {
 	t := s.resolveTicket(ticket)
-	return t != nil && (t.Department == department || t.Department == intakeDepartment(s.tx, department))
+	intake := intakeDepartment(s.tx, department)
+	return t != nil && (t.Department == department || t.Department == intake || s.ruleEntry(ticket).Target == intake)
 }
 
 // upgradeFromCopy admits a held entry, or clears its Auto flag, if the duplicate x justifies it.

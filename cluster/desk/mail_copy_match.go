@@ -3,10 +3,11 @@
 package desk
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // Scanners reuse one Message-ID and one text for every email, so a copy must also have the subject and
@@ -54,10 +55,10 @@ type taggedSubject struct {
 
 var (
 	// enclosedTag matches "[EXTERNAL]", "{Spam?}" or "***SPAM***", but not a counter such as "(2)".
-	enclosedTag = regexp.MustCompile(`[\[({<*]+[^\[\](){}<>*\pL]*\pL[^\[\](){}<>*]*[\])}>*]+`)
+	enclosedTag = lazyregexp.New(`[\[({<*]+[^\[\](){}<>*\pL]*\pL[^\[\](){}<>*]*[\])}>*]+`)
 
 	// leadingTag matches "Re:" or "External email -".
-	leadingTag = regexp.MustCompile(`^[^\pL\pN]*\pL[\pL ]{0,30}(:| - )`)
+	leadingTag = lazyregexp.New(`^[^\pL\pN]*\pL[\pL ]{0,30}(:| - )`)
 )
 
 func parseTaggedSubject(subject string) (parsed taggedSubject) {
@@ -66,9 +67,9 @@ func parseTaggedSubject(subject string) (parsed taggedSubject) {
 		return " "
 	}
 
-	rest := enclosedTag.ReplaceAllStringFunc(lower(subject), cut)
-	for leadingTag.MatchString(rest) {
-		rest = leadingTag.ReplaceAllStringFunc(rest, cut)
+	rest := enclosedTag().ReplaceAllStringFunc(lower(subject), cut)
+	for leadingTag().MatchString(rest) {
+		rest = leadingTag().ReplaceAllStringFunc(rest, cut)
 	}
 
 	parsed.words = paddedWords(rest)

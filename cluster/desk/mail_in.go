@@ -137,6 +137,10 @@ type IngestMail struct {
 	// Addressees lists the departments that its recipients name, among those that share its mailbox.
 	Addressees   []string `since:"18"`
 	MarkedAsSpam bool     `since:"18"` // by the mail server's filter
+
+	// KeepOpen stops an EmailRule from closing it, or moving it into spam: it suggests danger, its subject
+	// marks it as a reply, staff have redirected it, or it could not be parsed.
+	KeepOpen bool `since:"18"`
 }
 
 // The bounds of an IngestMail; together they keep it within MaxLargeCommand.

@@ -20,6 +20,23 @@ func (r Reader) OtherDepartmentText(e *TicketEntry) string {
 	return "This email was also sent to " + name + ", but made no ticket there."
 }
 
+// bypassBlock returns x or, if its department has blocked the sender, a copy for the first of x.Addressees
+// that has not. A shared mailbox gets the email only once, so it must not be filed as spam for them all.
+func (s *state) bypassBlock(x *IngestMail) *IngestMail {
+	accepts := func(department string) bool {
+		return get[Department](s, departmentKey(department)) != nil && s.blockOf(x, intakeDepartment(s.tx, department)) == nil
+	}
+
+	i := slices.IndexFunc(x.Addressees, accepts)
+	if i < 0 || accepts(x.Department) {
+		return x
+	}
+
+	redirected := *x
+	redirected.Department = x.Addressees[i]
+	return &redirected
+}
+
 // recordOtherDepartment records that x, which is filed at filed, was also sent to a department, and
 // notifies that department.
 func (s *state) recordOtherDepartment(x *IngestMail, filed Result, department string) {

@@ -11,6 +11,7 @@ import (
 // receiveMail files an ordinary email as the first of these that applies: a duplicate, a
 // colleague's reply, a message in an existing ticket, a repeated question, or a new ticket.
 func (s *state) receiveMail(x *IngestMail) Result {
+	x = s.bypassBlock(x)
 	if first := s.firstCopy(x); first != nil {
 		return s.addCopy(x, first)
 	}
@@ -23,6 +24,9 @@ func (s *state) receiveMail(x *IngestMail) Result {
 
 	if m.ticket != nil && x.Kind == MailHuman && s.isSpamElsewhere(m.ticket.Number, x.Department) {
 		m.ticket = nil
+	}
+	if s.isNextReport(x, m) {
+		m = ticketMatch{}
 	}
 
 	if m.ticket != nil {
@@ -179,15 +183,26 @@ func (s *state) addParticipantsMail(x *IngestMail, m ticketMatch, e TicketEntry,
 	return result
 }
 
-// openFromMail opens a ticket for an email, and acknowledges it. Spam, and a sender's flood, are
-// collected in one ticket instead.
+// openFromMail opens a ticket for an email where the email rules send it, and acknowledges it. Spam, and a
+// sender's flood, are collected in one ticket instead.
 func (s *state) openFromMail(x *IngestMail, m ticketMatch, flood, noLoop bool) Result {
 	e := x.entry()
 	if x.Auth.suspect() {
 		e.Held = HeldUnverified
 	}
+
+	route := s.routeMail(x, m)
+	if route.department != route.from {
+		routed := *x
+		routed.Department = route.department
+		x = &routed
+	}
+
 	if t := s.spamTicket(x); t != nil && !s.inDifferentLibraries(t.Department, x.Department) {
 		return s.addMailEntry(x, t, e, ResultSpam)
+	}
+	if route.closes() {
+		return s.fileClosedMail(x, route, flood)
 	}
 
 	collect := flood && !s.isStaffForward(x)
@@ -197,25 +212,10 @@ func (s *state) openFromMail(x *IngestMail, m ticketMatch, flood, noLoop bool) R
 		}
 	}
 
-	t := s.newTicket(Ticket{
-		Department: intakeDepartment(s.tx, x.Department),
-		Subject:    x.subject(), Name: x.FromName, Email: x.From, Locale: x.Locale,
-		Verified: x.Auth == AuthPass && x.From != "", Others: x.Others,
-		Origin: s.repliedTicket(x, m),
-	})
-
+	t, result := s.newMailTicket(x, e, m, route)
+	s.recordSenderTicket(x, t)
 	if collect {
 		s.setFloodTicket(x.From, t.Number)
-	}
-	if e.Held == NotHeld {
-		s.addMailParticipants(t, x, &e)
-	}
-
-	s.linkAll(t, append(m.links, s.ticketsOfSameMail(x)...))
-	result := s.addMailEntry(x, t, e, ResultNew)
-	s.recordSenderTicket(x, t)
-	if len(t.Links) > 0 {
-		result.Value = ResultLinked
 	}
 	if noLoop && !flood && !e.Auto && e.Held == NotHeld && !x.Silent {
 		s.acknowledge(t, cmp.Or(x.ReturnPath, x.From), mailAcksPerHour, mailAcksPerDay)
@@ -223,6 +223,39 @@ func (s *state) openFromMail(x *IngestMail, m ticketMatch, flood, noLoop bool) R
 
 	result.Seq = s.meta.Seq // the acknowledgement's, if there is one
 	return result
+}
+
+// newMailTicket creates the ticket whose first entry, e, is the email x.
+func (s *state) newMailTicket(x *IngestMail, e TicketEntry, m ticketMatch, route mailRoute) (*Ticket, Result) {
+	t := s.newTicket(Ticket{
+		Department: route.department,
+		Subject:    x.subject(), Name: x.FromName, Email: x.From, Locale: x.Locale,
+		Verified: x.Auth == AuthPass && x.From != "", Others: x.Others,
+		Origin: s.repliedTicket(x, m),
+		Tags:   route.tags,
+	})
+
+	if route.department != route.from {
+		t.FormerDepartments = []string{route.from} // so that it gets no SentToOtherDepartment notice
+	}
+	if e.Held == NotHeld {
+		s.addMailParticipants(t, x, &e)
+	}
+
+	s.linkAll(t, append(m.links, s.ticketsOfSameMail(x)...))
+	result := s.addMailEntry(x, t, e, ResultNew)
+	if len(t.Links) > 0 {
+		result.Value = ResultLinked
+	}
+
+	if route.entry.What != "" {
+		s.addEntry(t, route.entry)
+	}
+	if route.assignee != "" {
+		s.assign(t, route.assignee, "")
+		s.cover(t)
+	}
+	return t, result
 }
 
 // isStaffForward reports whether a member of staff has forwarded x. Each such email may be another patron's

@@ -97,7 +97,7 @@ func (x *IngestStaffMail) files(s *state) ([]*File, error) {
 	var size uint64
 	var out []*File
 	for _, f := range x.Files {
-		file, err := s.newFile(f.ID, f.Hash, f.Name, f.Type, f.Size)
+		file, err := s.newFile(f.ID, f.Hash, f.Name, f.Type, f.Size, MaxFile)
 		if err != nil {
 			return nil, err
 		}

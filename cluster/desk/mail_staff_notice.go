@@ -17,6 +17,7 @@ const (
 	StaffNotSent     StaffNoticeKind = "not-sent" // their emailed reply was not sent to the patron
 	StaffBounced     StaffNoticeKind = "bounced"  // a reply could not be delivered
 	StaffHeld        StaffNoticeKind = "held"     // an email is waiting for review
+	StaffTeamSilent  StaffNoticeKind = "silent"   // the ticket is a forward; see ReportSilentTeam
 )
 
 // StaffNotice is a staff notification that the leader's bridge has yet to compose.

@@ -155,6 +155,22 @@ func each[T any, P recordPointer[T]](src ReadTx, r Range) iter.Seq[P] {
 	}
 }
 
+// eachMatching is like each for a whole table, but decodes only the records whose encoding filter accepts.
+func eachMatching[T any, P recordPointer[T]](src ReadTx, filter func(data []byte) bool) iter.Seq[P] {
+	return func(yield func(P) bool) {
+		for _, data := range eachRow(src, P(new(T)).table(), Range{}) {
+			if !filter(data) {
+				continue
+			}
+
+			rec := P(new(T))
+			if !decodeRecord(src, data, rec) || !yield(rec) {
+				return
+			}
+		}
+	}
+}
+
 // setHash is an additive set hash of records: the sum modulo 2^256 of sha-256(table, key, data),
 // little-endian words.
 type setHash [4]uint64

@@ -545,6 +545,10 @@ var recordTypes = []recordType{
 		holds: "which staff reply to tickets by email", until: "they turn it off", why: whyWork,
 	},
 	{
+		zero:  &askableStaff{},
+		holds: "accounts that patrons can ask for by name", until: "they withdraw their consent", why: whyWork,
+	},
+	{
 		zero:  &staffSignature{},
 		holds: "staff members' email signatures", until: "they clear it", why: whyWork,
 	},
@@ -562,7 +566,7 @@ var recordTypes = []recordType{
 	},
 	{
 		zero:  &overdueWatch{},
-		holds: "numbers of unassigned tickets", until: "staff handle them, or are reminded", why: "staff get one reminder",
+		holds: "numbers of tickets that may become overdue", until: "staff handle them, or are reminded", why: "staff get one reminder",
 	},
 	{
 		zero:  &MailObservations{},

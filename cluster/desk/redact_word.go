@@ -18,6 +18,7 @@ func (s *state) redactText(in record, text string, p mask.Phrase) (string, bool)
 
 func (s *state) findPhrase(p mask.Phrase, text string) []mask.Match {
 	p.InLinks = s.has(featureRedactInLinks)
+	p.InItalics = s.has(featureRedactInItalics)
 	return p.Find(text)
 }
 

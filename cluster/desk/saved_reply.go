@@ -20,6 +20,11 @@ type SavedReply struct {
 
 	// Holding marks a holding reply; see ChatMessage.Holding. It also applies to the reply's translations.
 	Holding bool `since:"6"`
+
+	// Tags are added to the chat or ticket in which the reply is used; see Department.ResolveTags. Status
+	// selects the Send button of a ticket's draft; "" = no choice. Both also apply to the translations.
+	Tags   []string    `since:"18"`
+	Status TicketState `since:"18"`
 }
 
 // MaxSavedReplies is the maximum number of saved replies per owner.
@@ -38,12 +43,26 @@ func (c *SavedReply) entries() []IndexEntry {
 	return []IndexEntry{{byHolding, string(c.key())}}
 }
 
-// Validate returns the error with which SetSavedReply would reject the reply's name or text.
+// Validate returns the error with which SetSavedReply would reject the reply's content.
 func (c *SavedReply) Validate() error {
-	if !validName(c.Name) {
+	invalidTag := func(tag string) bool { return !isPlainText(tag, 64) }
+	settles := c.Status == TicketPending || c.Status == TicketClosed
+	switch {
+	case !validName(c.Name):
 		return refuseField(Invalid, FieldName)
+	case len(c.Tags) > MaxTags || slices.ContainsFunc(c.Tags, invalidTag):
+		return refuseField(Invalid, FieldTags)
+	case settles && c.Holding:
+		return refuseField(Conflict, FieldState)
+	case !settles && c.Status != TicketOpen && c.Status != "":
+		return refuseField(Invalid, FieldState)
 	}
 	return checkText(c.Text, FieldText)
+}
+
+// CanTagSavedReplies reports whether the desk stores SavedReply.Tags and SavedReply.Status.
+func (r Reader) CanTagSavedReplies() bool {
+	return featureSavedReplyActions.enabledAt(FeatureLevel(r.src))
 }
 
 // SetSavedReply creates or updates a saved reply: the actor's own or, for leads, a shared one.

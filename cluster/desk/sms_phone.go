@@ -3,11 +3,11 @@
 package desk
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"refdesk/cluster/desk/internal/mask"
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // Lengths of phone numbers, in digits.
@@ -49,7 +49,7 @@ func isPersonalPhone(s string) bool {
 
 // countryCode matches the calling code of an international number. Codes have one to three digits,
 // and none is a prefix of another.
-var countryCode = regexp.MustCompile(`^\+([17]|2[07]|3[0-469]|4[013-9]|5[1-8]|6[0-6]|8[1246]|9[0-58]|\d{3})`)
+var countryCode = lazyregexp.New(`^\+([17]|2[07]|3[0-469]|4[013-9]|5[1-8]|6[0-6]|8[1246]|9[0-58]|\d{3})`)
 
 // PhoneSpellings returns the forms in which a gateway or a person may write a parsed number.
 func PhoneSpellings(number string) []string {
@@ -58,7 +58,7 @@ func PhoneSpellings(number string) []string {
 	}
 
 	digits := PhoneDigits(number)
-	national := countryCode.ReplaceAllString(number, "")
+	national := countryCode().ReplaceAllString(number, "")
 	if national == number {
 		return []string{number}
 	}

@@ -25,6 +25,7 @@ type SetStaffProfile struct {
 	Account    string
 	PublicName string
 	Signature  string // "" = the default: PublicName and the library's name
+	Askable    bool   `since:"18"` // patrons can ask for them by name; see staff_askable.go
 }
 
 func (x *SetStaffProfile) apply(s *state) (Result, error) {
@@ -47,6 +48,10 @@ func (x *SetStaffProfile) apply(s *state) (Result, error) {
 		remove(s, signature)
 	} else {
 		put(s, signature)
+	}
+
+	if s.has(featureAskForStaff) {
+		putOrRemove(s, &askableStaff{Account: x.Account}, x.Askable)
 	}
 
 	p.PublicName = x.PublicName

@@ -159,7 +159,8 @@ func (r Reader) answersChat(number uint64, now Time) func(*Staff) bool {
 
 	return func(p *Staff) bool {
 		onShift := overlap(shiftDepartments(r.src, p, now), d.AnsweringDepartments())
-		return !slices.Contains(chat.Declined, p.Account) && (onShift || slices.Contains(chat.Rung, p.Account))
+		skipped := slices.Contains(chat.Declined, p.Account) || chat.isReservedAgainst(p.Account)
+		return !skipped && (onShift || slices.Contains(chat.Rung, p.Account))
 	}
 }
 

@@ -65,7 +65,7 @@ type Ticket struct {
 	Chat         uint64 // the chat it came from
 	StandsIn     bool   `since:"5"`  // created automatically, while the patron may still return to the chat; see promised
 	Missed       bool   `since:"6"`  // its chat had ended without an answer
-	Quiet        bool   `since:"17"` // it only carries its chat's unread messages; see ticket_quiet.go
+	Quiet        bool   `since:"17"` // it has been closed from the start; see ticket_quiet.go
 	ImportedChat uint64 `since:"7"`  // its chat in the system that both came from; see import_join.go
 	Question     string `since:"6"`  // ID of the RecordedQuestion that it follows up
 	SplitFrom    uint64 `since:"5"`  // the ticket that it was split from; see SplitTicket
@@ -81,6 +81,9 @@ type Ticket struct {
 	HandedOverBy      string   `since:"7" departure:"history"`  // account whose replies leave it open; see ticket_hand_over.go
 	HandedOverFrom    string   `since:"7" departure:"history"`  // its queue before the last hand-over
 	FormerDepartments []string `since:"17" departure:"history"` // those that it was moved from
+
+	// AskedFor is set if it was assigned to the account that its patron asked for; see awaitsAskedStaff.
+	AskedFor bool `since:"18"`
 
 	// Times.
 	Opened   Time
@@ -122,9 +125,10 @@ type Ticket struct {
 	Untagged   uint64    `since:"18"` // checksum of the last removed tag, which may return even if it is not listed
 
 	// Forwards.
-	Parent      uint64   `since:"7"` // set if this is a forward; see ticket_forward.go
-	Forwards    []uint64 `since:"7"` // its forwards, and any others that include its messages
-	SubjectFrom uint64   `since:"8"` // for a forward, the ticket whose subject it was offered
+	Parent      uint64   `since:"7"`  // set if this is a forward; see ticket_forward.go
+	Forwards    []uint64 `since:"7"`  // its forwards, and any others that include its messages
+	SubjectFrom uint64   `since:"8"`  // for a forward, the ticket whose subject it was offered
+	RemindedAt  Time     `since:"18"` // for a forward, the last ReportSilentTeam
 
 	// Kept for statistics; see ticketSummary.
 	Channel     Channel `since:"6"`

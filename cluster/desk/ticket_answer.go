@@ -323,6 +323,9 @@ func (x *ResendEntry) apply(s *state) (Result, error) {
 	}
 
 	if t.Parent != 0 {
+		if s.has(featureSilentTeams) {
+			s.endReasons(t.Number, func(r OpenReason) bool { return r.awaitsTeam() && r.causedBy(e) })
+		}
 		s.addReason(ReasonAwaitsTeam, e)
 	}
 

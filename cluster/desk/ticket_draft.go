@@ -197,6 +197,9 @@ type AddDraftLine struct {
 	Text   string
 	Resend string // as PostChatMessage.Resend
 	ID     string `since:"5"` // XMPP message ID, for ChangeDraftLine
+
+	// State is the SavedReply.Status of the reply that Text comes from. The front end must show it.
+	State TicketState `since:"18"`
 }
 
 func (x *AddDraftLine) apply(s *state) (Result, error) {
@@ -222,6 +225,9 @@ func (x *AddDraftLine) apply(s *state) (Result, error) {
 		d.Also = ""
 	}
 	d.linkLastMessage(x.ID)
+	if x.State != "" && t.Parent == 0 {
+		d.selectStatus(x.State, s.env.Actor.Session)
+	}
 
 	result := s.saveDraft(t, d)
 	s.recordResend(x.Resend, result)
@@ -433,7 +439,7 @@ func (x *SendDraft) apply(s *state) (Result, error) {
 		Ticket:    t.Number,
 		Text:      d.Text(),
 		Cc:        d.Options.Cc,
-		State:     cmp.Or(x.State, d.Options.State),
+		State:     cmp.Or(x.State, draftStatus(s.tx, t, d.Account, d.Text(), d.Options)),
 		Quote:     cmp.Or(x.Quote, d.Options.Quote),
 		Formatted: d.Formatted,
 		Holding:   d.Options.Holding,

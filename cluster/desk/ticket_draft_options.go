@@ -48,6 +48,34 @@ func draftState(status TicketState) TicketState {
 	return ""
 }
 
+// selectStatus sets the reply's status from an XMPP session, which shows it at once.
+func (d *Draft) selectStatus(status TicketState, session string) {
+	reviewed := !d.NeedsReview(session)
+	d.Options.State = draftState(status)
+	d.ShownIn = nil
+	if reviewed && status == TicketClosed {
+		d.ShownIn = []string{session}
+	}
+}
+
+// DraftStatus returns the status with which the actor's reply is sent unless they choose another. That is
+// o.State, except that it does not close a ticket that has an unanswered forward, or with a holding reply.
+func (r Reader) DraftStatus(t *Ticket, text string, o ReplyOptions) TicketState {
+	return draftStatus(r.src, t, r.who.ID, text, o)
+}
+
+func draftStatus(src ReadTx, t *Ticket, account, text string, o ReplyOptions) TicketState {
+	if o.State != TicketClosed || !featureSavedReplyActions.enabledAt(FeatureLevel(src)) {
+		return o.State
+	}
+
+	awaitsTeam := slices.ContainsFunc(openReasons(src, withMerged(src, t)), OpenReason.awaitsTeam)
+	if awaitsTeam || o.Holding || containsHoldingReply(src, t, account, text) {
+		return TicketOpen
+	}
+	return TicketClosed
+}
+
 // HasReply reports whether the reply has text or files.
 func (d *Draft) HasReply() bool {
 	return len(d.Lines) > 0 || len(d.Options.Files) > 0 || d.Options.MissingFile

@@ -22,7 +22,7 @@ var ticketMergeFates = fates{
 	"each keeps its own": `Number Department Subject Name Email Verified Cc Listed Others Locale Chat Failed By Opened Acked
 		Waiting AnsweredAt NoAnswer OpenFor Check Spam StandsIn Missed With HandedOverBy HandedOverFrom
 		FormerDepartments Channel FirstReply WasClosedAt OtherNames Phone PhoneHash Via SplitFrom
-		ImportedChat Parent Forwards SubjectFrom Question Erasure Quiet Origin LastChange Untagged`,
+		ImportedChat Parent Forwards SubjectFrom Question Erasure Quiet Origin AskedFor LastChange Untagged RemindedAt`,
 	"changed in the target":        `Assignee KeptFor CarriedOwner Tags Fields WaitingSince Parts`,
 	"changed in the merged ticket": `Merged Merge ClosedAt LeftAs SnoozedUntil SnoozedBy Back CarriedTags CarriedFields ReadMarks`,
 	"changed in both":              `State LeftAt Links Updated Entries Unread`,
@@ -36,7 +36,7 @@ var ticketSplitFates = fates{
 	"empty": `Cc Chat Tags Merged Failed ClosedAt AnsweredAt NoAnswer OpenFor Check SnoozedUntil SnoozedBy Back
 		Spam StandsIn Missed HandedOverBy HandedOverFrom FormerDepartments FirstReply WasClosedAt OtherNames
 		CarriedTags CarriedFields Phone PhoneHash Via ImportedChat Parent Forwards SubjectFrom Fields
-		Question Parts ReadMarks Erasure Quiet Merge CarriedOwner LastChange Untagged`,
+		Question Parts ReadMarks Erasure Quiet AskedFor Merge CarriedOwner LastChange Untagged RemindedAt`,
 }
 
 // The fates of an entry's fields when its ticket is merged.

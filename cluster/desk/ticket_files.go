@@ -2,13 +2,55 @@
 
 package desk
 
-import "slices"
+import (
+	"slices"
+	"strings"
+)
 
-// Limits on the attachments of one reply. Many mail servers reject larger emails.
+// Limits on the attachments of one email. Many mail servers reject larger emails.
 const (
 	MaxAttachedBytes = 10 << 20 // bytes, all files together
 	MaxAttachedFiles = 20
 )
+
+// Limits on the files of a reply to a patron, or of a note. Every node and every backup keeps a copy.
+const (
+	MaxReplyFile  = 25 << 20 // bytes per file
+	MaxReplyBytes = 50 << 20 // all files together
+)
+
+// FieldReplyFiles is the [Error.Field] for files that exceed MaxReplyBytes. FieldAttached is for
+// MaxAttachedBytes.
+const FieldReplyFiles = "reply_files"
+
+// CanLinkFiles reports whether the desk's feature level supports MaxReplyFile and MaxReplyBytes.
+func (r Reader) CanLinkFiles() bool { return featureLargeReplyFiles.enabledAt(loadMeta(r.src).Level) }
+
+// SplitLinkedFiles divides a reply's files into those that its email carries and those that it links
+// to, keeping their order. The pictures that the text shows get the room first, and then each other
+// file that still fits.
+func SplitLinkedFiles(text string, files []*File) (attached, linked []*File) {
+	room := uint64(MaxAttachedBytes)
+	fits := make([]bool, len(files))
+	for _, pictures := range []bool{true, false} {
+		for i, f := range files {
+			inText := strings.Contains(text, "[picture: "+f.Name+"]")
+			if inText == pictures && f.Size <= room {
+				fits[i] = true
+				room -= f.Size
+			}
+		}
+	}
+
+	for i, f := range files {
+		if fits[i] {
+			attached = append(attached, f)
+		} else {
+			linked = append(linked, f)
+		}
+	}
+	return attached, linked
+}
 
 // attachments lists the files of a reply or a note. They are kept as long as the entry.
 type attachments struct {
@@ -27,7 +69,7 @@ func (a *attachments) entries() (out []IndexEntry) {
 }
 
 // ReplyWithFiles is like ReplyTicket, but attaches files that the actor uploaded with AddFile. It
-// fails with Busy (Field "attached") if they exceed the limits.
+// fails with Busy (FieldReplyFiles or FieldAttached) if they exceed the limits.
 type ReplyWithFiles struct {
 	Reply ReplyTicket
 	Files []string // ids
@@ -83,8 +125,14 @@ func (s *state) attachFiles(ticket, entry uint64, files []*File) {
 // filesToAttach loads the files that are to be sent with an answer: uploads of the actor that weren't
 // sent yet, and files of earlier answers in the ticket.
 func (s *state) filesToAttach(t *Ticket, ids []string) ([]*File, error) {
+	limit := uint64(MaxAttachedBytes)
+	field := FieldAttached
+	if t.Parent == 0 && s.has(featureLargeReplyFiles) { // a forward has no links
+		limit = MaxReplyBytes
+		field = FieldReplyFiles
+	}
 	if len(ids) > MaxAttachedFiles {
-		return nil, refuseField(Busy, FieldAttached)
+		return nil, refuseField(Busy, field)
 	}
 
 	var out []*File
@@ -103,8 +151,8 @@ func (s *state) filesToAttach(t *Ticket, ids []string) ([]*File, error) {
 		}
 
 		size += f.Size
-		if size > MaxAttachedBytes {
-			return nil, refuseField(Busy, FieldAttached)
+		if size > limit {
+			return nil, refuseField(Busy, field)
 		}
 		out = append(out, f)
 	}

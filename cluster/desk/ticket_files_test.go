@@ -59,12 +59,16 @@ func TestReplyAttachments(t *testing.T) {
 	}
 
 	more := s.upload(ana, "more.pdf", 1)
+	var scans []string
+	for _, name := range []string{"a.pdf", "b.pdf", "c.pdf", "d.pdf", "e.pdf"} {
+		scans = append(scans, s.upload(ana, name, desk.MaxFile))
+	}
 	for what, c := range map[string]struct {
 		who   desk.Actor
 		x     *desk.ReplyWithFiles
 		wrong *desk.Error
 	}{
-		"more than 10 MB":          {ana, answer(n, plan, form, more), &desk.Error{Code: desk.Busy, Field: "attached"}},
+		"more than 50 MB":          {ana, answer(n, append(scans, more)...), &desk.Error{Code: desk.Busy, Field: desk.FieldReplyFiles}},
 		"a colleague's upload":     {desk.StaffActor("ben", ""), answer(n, more), &desk.Error{Code: desk.NotFound, Field: "file"}},
 		"a file of another ticket": {ana, answer(other, form), &desk.Error{Code: desk.NotFound, Field: "file"}},
 	} {

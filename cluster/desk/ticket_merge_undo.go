@@ -133,6 +133,9 @@ func (u mergeUndo) restore() {
 		return
 	}
 
+	root := u.root()
+	setPendingSince := root.LeftAs == TicketPending && root.LeftAt >= u.At && restingOf(root) != u.Target.After
+
 	u.withdrawOwner()
 	u.divideUnread()
 	if _, away := u.outOfOfficeOf(u.ticket.KeptFor); !away && !u.Own.OwnerPresent { // they came back while it was merged
@@ -163,6 +166,11 @@ func (u mergeUndo) restore() {
 
 	for _, t := range slices.Concat(u.withMerged(u.root()), u.targets, []*Ticket{u.ticket}) {
 		put(u.state, t)
+	}
+
+	// Waiting for the patron only postponed the wait for a team, and a closed ticket would never resume it.
+	if setPendingSince && u.ticket.LeftAs == TicketClosed && !u.ticket.Spam && u.has(featureExactUndo) {
+		u.awaitSilentTeams(u.ticket)
 	}
 }
 

@@ -526,6 +526,15 @@ type AskQuestion struct {
 	Subject    string       `since:"7"` // "" = the question's first words
 
 	ExtraLines uint64 `since:"8"` // see PreChatSpan.Extra
+
+	Staff string `since:"18"` // the account that the patron asks for
+}
+
+// asSent returns a copy without Staff, so that a retry compares equal even if they have withdrawn meanwhile.
+func (x *AskQuestion) asSent() Command {
+	sent := *x
+	sent.Staff = ""
+	return &sent
 }
 
 func (x *AskQuestion) fileHashes() []string { return []string{x.Blob} }
@@ -575,12 +584,14 @@ func (x *AskQuestion) apply(s *state) (Result, error) {
 	return result, nil
 }
 
-// open creates and routes the ticket for a valid question. An assignee overrides the route's.
+// open creates and routes the ticket for a valid question. An assignee overrides the account that the patron
+// asked for, which overrides the route's.
 func (x *AskQuestion) open(s *state, assignee string) *Ticket {
 	form := loadOr(s.tx, &Department{ID: intakeDepartment(s.tx, x.Department)})
 	answers := s.preChatAnswers(form.ID, x.Answers)
 	department, routedTo, tags := s.routeOf(form, answers)
-	assignee = cmp.Or(assignee, routedTo)
+	asked := x.askedAssignee(s, form.ID, department)
+	assignee = cmp.Or(assignee, asked, routedTo)
 
 	t := s.newTicket(Ticket{
 		Department: department,
@@ -589,6 +600,7 @@ func (x *AskQuestion) open(s *state, assignee string) *Ticket {
 		Email:      x.Email,
 		Locale:     x.Locale,
 		Tags:       tags,
+		AskedFor:   asked != "",
 	})
 
 	t.Unread = 1

@@ -22,10 +22,14 @@ const (
 	QueueWaiting    QueueReason = "waiting"   // see recomposeDigest
 	QueueElsewhere  QueueReason = "elsewhere" // an email to the queue's department is in another's ticket
 
+	QueueTeamSilent QueueReason = "team silent" // see ReportSilentTeam
+
 	// Reasons that concern the recipient's own ticket, like QueueAssigned.
 	QueueOwnAssigned QueueReason = "assigned to you"
 	QueueOwnMessage  QueueReason = "new message"
 	QueueOwnWaiting  QueueReason = "waiting for you" // for any other reason, such as the end of a snooze
+
+	QueueOwnTeamSilent QueueReason = "your team silent"
 )
 
 // needsStaff reports whether a ticket is on the New or Open list.
@@ -39,6 +43,14 @@ func (t *Ticket) queuedIn() string {
 		return ""
 	}
 	return t.Queue()
+}
+
+// watchedIn returns the department that is reminded when a ticket becomes overdue, or "". t may be nil.
+func (t *Ticket) watchedIn() string {
+	if t.awaitsAskedStaff() {
+		return t.Queue()
+	}
+	return t.queuedIn()
 }
 
 // ticketChange is a ticket that the current command has written.
@@ -62,14 +74,18 @@ func (s *state) updateQueues() {
 		t := get[Ticket](s, ticketKey(c.number))
 		from := c.before.queuedIn()
 		to := t.queuedIn()
-		if from != "" && from != to {
-			remove(s, &overdueWatch{Department: from, Ticket: c.number})
+		watchedBefore := c.before.watchedIn()
+		watched := t.watchedIn()
+		if watchedBefore != "" && watchedBefore != watched {
+			remove(s, &overdueWatch{Department: watchedBefore, Ticket: c.number})
+		}
+		if watched != "" && watched != watchedBefore && s.queuePolicy != queueSilent {
+			put(s, &overdueWatch{Department: watched, Ticket: c.number})
 		}
 
 		switch {
 		case s.queuePolicy == queueSilent:
 		case to != "" && to != from:
-			put(s, &overdueWatch{Department: to, Ticket: c.number})
 			if s.queuePolicy == queueNotify {
 				s.notifyQueue(t, c.reason(t))
 			}
@@ -114,7 +130,7 @@ func (c ticketChange) ownReason(t *Ticket) QueueReason {
 }
 
 func (r QueueReason) isForAssignee() bool {
-	return r == QueueAssigned || r == QueueOwnAssigned || r == QueueOwnMessage || r == QueueOwnWaiting
+	return r == QueueAssigned || r == QueueOwnAssigned || r == QueueOwnMessage || r == QueueOwnWaiting || r == QueueOwnTeamSilent
 }
 
 // queuePolicy says which notifications the tickets that a command puts in a queue will cause.
@@ -139,7 +155,7 @@ func (x *IngestMail) queuePolicy(src ReadTx) queuePolicy {
 	return queueNotify
 }
 
-// overdueWatch is a ticket in a queue that has not been reported as overdue yet.
+// overdueWatch is a ticket that has not been reported as overdue yet; see watchedIn.
 type overdueWatch struct {
 	Department string `departure:"own"`
 	Ticket     uint64

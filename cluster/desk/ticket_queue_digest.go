@@ -32,6 +32,8 @@ type digestItem struct {
 	// For QueueElsewhere: the department that the email was sent to, and the email's entry if it is known.
 	Asked string `departure:"history" since:"18"`
 	Entry uint64 `since:"18"`
+
+	Forward uint64 `since:"18"` // for QueueTeamSilent and QueueOwnTeamSilent
 }
 
 func (d *queueDigest) table() Table { return "queue-digest" }
@@ -143,7 +145,7 @@ func (to QueueRecipient) needsNotice(src ReadTx, t *Ticket, reason QueueReason) 
 	if reason.isForAssignee() {
 		return to.Account != "" && t.Assignee == to.Account
 	}
-	return t.Assignee == ""
+	return t.Assignee == "" || (reason == QueueOverdue && t.awaitsAskedStaff())
 }
 
 // DueDigest is the content of a queue notification. It holds only what its recipient may know.
@@ -162,6 +164,7 @@ type DigestTicket struct {
 	Reason     QueueReason
 	Subject    string // "" for a team address, for the ticket of an urgent chat, and if SubjectMayRepeat
 	Holder     string // for QueueElsewhere: the department that has the ticket, which the recipient may not read
+	Forward    uint64 // the unanswered forward that it is about, or 0
 }
 
 func (d *queueDigest) content(src ReadTx) DueDigest {
@@ -178,7 +181,7 @@ func (d *queueDigest) content(src ReadTx) DueDigest {
 			continue
 		}
 
-		listed := DigestTicket{Number: t.Number, Department: t.Queue(), Reason: item.Reason}
+		listed := DigestTicket{Number: t.Number, Department: t.Queue(), Reason: item.Reason, Forward: item.Forward}
 		if d.To.Team == "" && !ticketObject(src, t).Urgent && !subjectMayRepeat(src, t) {
 			listed.Subject = t.Subject
 		}

@@ -10,7 +10,8 @@ import (
 // The desk cannot tell an unseen answer from an unseen goodbye, so it emails both. So that this makes no
 // work for staff, a ticket that only carries such an email is quiet (Ticket.Quiet): it is closed from the
 // start, and has not been announced to staff, the patron's widget, webhooks or statistics. It becomes an
-// ordinary ticket when anybody writes in it, or when anything reopens it.
+// ordinary ticket when anybody writes in it, or when anything reopens it. An EmailRule that closes an email
+// makes a quiet ticket too.
 
 // quietMailTTL is how long a quiet ticket's email stays queued, if its messages were written before the
 // patron left. Otherwise a desk that sets up email later would send months of goodbyes.

@@ -4,11 +4,11 @@ package desk
 
 import (
 	"math"
-	"regexp"
 	"slices"
 	"strings"
 
 	"refdesk/cluster/desk/internal/mask"
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // QuoteChoice is what the author of a reply decided about its quote. The zero value leaves it to
@@ -166,12 +166,12 @@ func patronChatTexts(src ReadTx, t *Ticket, reply *TicketEntry) (texts []string)
 
 // quotedLink matches what mail clients turn into links: URLs with a scheme, host names with "www" or
 // a path, and bare host names under the most common top-level domains.
-var quotedLink = regexp.MustCompile(`(?i)\b(?:[a-z][a-z0-9+]*://|mailto:|www\.)[^\s<>"]+` +
+var quotedLink = lazyregexp.New(`(?i)\b(?:[a-z][a-z0-9+]*://|mailto:|www\.)[^\s<>"]+` +
 	`|@?(?:[\pL\d-]+\.)+(?:[a-z]{2,}(?::\d+)?/[^\s<>"]*|(?:com|net|org|info|biz|io|xyz|top)\b)`)
 
 // withoutLinks replaces URLs with "[link]", so that a quote cannot carry one to a stranger.
 func withoutLinks(text string) string {
-	return quotedLink.ReplaceAllStringFunc(text, func(match string) string {
+	return quotedLink().ReplaceAllStringFunc(text, func(match string) string {
 		if isEmailDomain := match[0] == '@' && !strings.Contains(match, "/"); isEmailDomain {
 			return match
 		}

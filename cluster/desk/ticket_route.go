@@ -41,32 +41,48 @@ func (f CustomField) Route(option string) OptionRoute {
 }
 
 // checkRoutes validates the new and changed routes of d. A stored route may have gone stale, which
-// must not block other edits; routeOf skips its unusable parts.
+// must not block other edits; combineRoutes skips its unusable parts.
 func (s *state) checkRoutes(d *Department) error {
 	stored := get[Department](s, d.key())
 	for _, q := range d.Questions {
 		old := stored.CustomField(q.Name)
 		for _, r := range q.Routes {
-			switch {
-			case !slices.Contains(q.Choices, r.Option) || len(q.Routes) > len(q.Choices):
+			if !slices.Contains(q.Choices, r.Option) || len(q.Routes) > len(q.Choices) {
 				return refuseField(Invalid, FieldRouteOption)
-			case old != nil && slices.Contains(old.Routes, r):
-			case r.Department != "" && !s.canRouteTo(d.ID, r.Department):
-				return refuseField(Invalid, FieldRouteDepartment)
-			case r.Assignee != "" && !s.canRouteToStaff(cmp.Or(r.Department, d.ID), r.Assignee):
-				return refuseField(Invalid, FieldRouteAssignee)
-			case r.Tag != "" && !s.canRouteWithTag(cmp.Or(r.Department, d.ID), r.Tag):
-				return refuseField(Invalid, FieldRouteTag)
+			}
+			if old != nil && slices.Contains(old.Routes, r) {
+				continue
+			}
+			if err := s.checkRoute(d.ID, r); err != nil {
+				return err
 			}
 		}
 	}
 	return nil
 }
 
-// CanRouteTo reports whether the form of one department can route tickets to another.
+// checkRoute returns an error unless a department's tickets can follow all of r.
+func (s *state) checkRoute(from string, r OptionRoute) error {
+	switch {
+	case r.Department != "" && !s.canRouteTo(from, r.Department):
+		return refuseField(Invalid, FieldRouteDepartment)
+	case r.Assignee != "" && !s.canRouteToStaff(cmp.Or(r.Department, from), r.Assignee):
+		return refuseField(Invalid, FieldRouteAssignee)
+	case r.Tag != "" && !s.canRouteWithTag(cmp.Or(r.Department, from), r.Tag):
+		return refuseField(Invalid, FieldRouteTag)
+	}
+	return nil
+}
+
+// CanRouteTo reports whether one department can route tickets to another.
 func (r Reader) CanRouteTo(from, to string) bool {
+	return to != "" && r.CanFollowRoute(from, OptionRoute{Department: to})
+}
+
+// CanFollowRoute reports whether a department's tickets can follow all of a route today.
+func (r Reader) CanFollowRoute(from string, route OptionRoute) bool {
 	s := &state{tx: &dryRunTx{ReadTx: r.src}, meta: loadMeta(r.src)}
-	return s.canRouteTo(from, to)
+	return s.checkRoute(from, route) == nil
 }
 
 func (s *state) canRouteTo(from, to string) bool {
@@ -85,18 +101,24 @@ func (s *state) canRouteWithTag(department, tag string) bool {
 	return get[Department](s, departmentKey(department)).allowsTag(tag)
 }
 
-// routeOf combines the routes of the options that a patron chose on d's form. The first question that
-// sets a department or an assignee decides it, and tags add up.
+// routeOf combines the routes of the options that a patron chose on d's form.
 func (s *state) routeOf(d *Department, answers []FieldValue) (department, assignee string, tags []string) {
 	var routes []OptionRoute
 	for _, q := range d.Questions {
-		r := q.Route(d.FieldValue(answers, q.Name))
-		routes = append(routes, r)
-		if department == "" && s.canRouteTo(d.ID, r.Department) {
+		routes = append(routes, q.Route(d.FieldValue(answers, q.Name)))
+	}
+	return s.combineRoutes(d.ID, routes...)
+}
+
+// combineRoutes returns what routes do to a department's new ticket, without their unusable parts. The
+// first that sets a department or an assignee decides it, and tags add up.
+func (s *state) combineRoutes(from string, routes ...OptionRoute) (department, assignee string, tags []string) {
+	for _, r := range routes {
+		if department == "" && s.canRouteTo(from, r.Department) {
 			department = r.Department
 		}
 	}
-	department = cmp.Or(department, d.ID)
+	department = cmp.Or(department, from)
 
 	for _, r := range routes {
 		// An assignee who was chosen for another department is not meant to read this one's tickets.

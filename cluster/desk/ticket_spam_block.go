@@ -153,8 +153,7 @@ func (s *state) spamTicket(x *IngestMail) *Ticket {
 	}
 
 	t := s.resolveTicket(m.Ticket)
-	switch {
-	case t == nil || t.Masked() || s.hasCollectedEnough(t):
+	if t == nil || t.Masked() || s.hasCollectedEnough(t) {
 		t = s.newTicket(Ticket{
 			Department: department,
 			Subject:    x.Subject,
@@ -164,8 +163,6 @@ func (s *state) spamTicket(x *IngestMail) *Ticket {
 			Spam:       true,
 		})
 		m.Ticket = t.Number
-	case !t.Spam: // merged into a ticket that isn't spam
-		return nil
 	}
 
 	t.ClosedAt = s.now // restart the retention period
@@ -179,6 +176,10 @@ func (s *state) blockOf(x *IngestMail, department string) *spammer {
 	id := authorAddress(x.From, x.Others)
 	m := findBlock(s.tx, id, department, false)
 	if m == nil || x.PassedOn || s.isSpamElsewhere(m.Ticket, department) {
+		return nil
+	}
+
+	if t := s.resolveTicket(m.Ticket); t != nil && !t.Masked() && !t.Spam { // merged into a ticket that isn't spam
 		return nil
 	}
 

@@ -70,6 +70,8 @@ func (s *state) finishSend(u *sendUndo, sent Result) {
 		return
 	}
 
+	s.coverNewlyDue() // so that Undo reverses the cover as well
+
 	u.Ticket = e.Ticket
 	u.Entry = e.N
 	u.Expires = e.HoldUntil

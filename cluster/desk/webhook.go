@@ -34,6 +34,7 @@ const (
 	TicketOpenedType   WebhookType = "ticket.opened"
 	TicketAnsweredType WebhookType = "ticket.answered"
 	TicketClosedType   WebhookType = "ticket.closed"
+	HelpRequestedType  WebhookType = "help.requested"
 	WebhookAlert       WebhookType = "alarm"
 	WebhookTest        WebhookType = "test"
 
@@ -48,13 +49,28 @@ const (
 func (t WebhookType) IsAlert() bool { return strings.HasPrefix(string(t), string(WebhookAlert)+".") }
 
 // WebhookTypes lists the types that a webhook can subscribe to. WebhookAlert covers all alerts.
-func WebhookTypes() []WebhookType {
+func WebhookTypes() []WebhookType { return append(DefaultWebhookTypes(), HelpRequestedType) }
+
+// DefaultWebhookTypes lists the types that a new webhook starts with. Staff are told where a request
+// for help goes, so an admin has to choose HelpRequestedType for a channel that people read.
+func DefaultWebhookTypes() []WebhookType {
 	return []WebhookType{
 		ChatWaitingType, ChatMissedType, ChatClosedType,
 		TicketOpenedType, TicketAnsweredType, TicketClosedType,
 		WebhookAlert,
 	}
 }
+
+// webhookTypesAt returns the WebhookTypes that exist at a feature level.
+func webhookTypesAt(level uint64) []WebhookType {
+	if featureHelpRequests.enabledAt(level) {
+		return WebhookTypes()
+	}
+	return DefaultWebhookTypes()
+}
+
+// WebhookTypes lists the types that a webhook can subscribe to at the desk's feature level.
+func (r Reader) WebhookTypes() []WebhookType { return webhookTypesAt(FeatureLevel(r.src)) }
 
 // Webhook is an external URL that is notified of events.
 type Webhook struct {
@@ -185,7 +201,7 @@ func (s *state) isRedundantClose(e *Event) bool {
 // MayTriggerWebhooks reports whether an event may have queued a webhook message.
 func MayTriggerWebhooks(e *Event) bool {
 	mayClose := e.Kind == TicketChanged && (e.Value == ValueMerged || e.Value == ValueSpam)
-	return e.Kind == WebhookChanged || mayClose || webhookType(e) != ""
+	return e.Kind == WebhookChanged || e.Kind == HelpRequested || mayClose || webhookType(e) != ""
 }
 
 // notifyWebhooks queues messages about an event for the webhooks that want them.
@@ -230,7 +246,7 @@ const (
 
 func (w *Webhook) check(s *state) error {
 	kinds := []WebhookKind{WebhookJSON, WebhookTeams, WebhookSlack, WebhookNtfy, WebhookMatrix, WebhookGoogleChat}
-	unknownType := func(t WebhookType) bool { return !slices.Contains(WebhookTypes(), t) }
+	unknownType := func(t WebhookType) bool { return !slices.Contains(webhookTypesAt(s.meta.Level), t) }
 
 	switch {
 	case !validName(w.ID):

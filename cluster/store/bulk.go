@@ -5,12 +5,12 @@ package store
 import (
 	"database/sql/driver"
 	"runtime"
+	"strings"
 
 	"refdesk/cluster/desk"
 )
 
-// viewSource is the source of a View. A Tx has no bulk reads, because they would miss its cached
-// writes.
+// viewSource is the source of a View. Only it offers bulk reads.
 type viewSource struct{ *source }
 
 var _ desk.BulkReadTx = viewSource{}
@@ -20,6 +20,18 @@ var _ desk.BulkReadTx = viewSource{}
 func (s viewSource) Concat(t desk.Table, after, last string) (all string) {
 	if s.err != nil {
 		return ""
+	}
+
+	r := desk.Range{After: after}
+	if changed := s.overlay.changesIn(t, r); len(changed) > 0 && changed[0].value <= last {
+		var merged strings.Builder
+		s.mergeRange(t, r, changed, func(row scanRow) bool {
+			if row.value <= last {
+				merged.Write(row.data)
+			}
+			return row.value < last
+		})
+		return merged.String()
 	}
 
 	query := statement{text: "SELECT group_concat(data, '') FROM %t WHERE key>? AND key<=?", table: t}

@@ -44,13 +44,11 @@ func (s *Store) countWrittenPages() {
 }
 
 // checkpointLoop runs a checkpoint whenever the write-ahead log has become long. If one fails, so
-// does the next transaction.
+// does the store.
 func (s *Store) checkpointLoop(ctx context.Context) {
 	for lifetime.Wait(ctx, s.checkpointDue) {
 		if err := s.checkpoint(ctx, retainedWALSize); err != nil && !errors.Is(err, context.Canceled) {
-			s.mu.Lock()
-			s.checkpointErr = err
-			s.mu.Unlock()
+			s.fail(err)
 			return
 		}
 	}
@@ -146,7 +144,7 @@ func (s *Store) checkpointCommitted(ctx context.Context, c *conn, sync func(*os.
 		}
 	}
 
-	if err := errors.Join(reader.end(), reader.begin(s.readCache.newest()), sync(s.wal)); err != nil {
+	if err := errors.Join(reader.begin(unknownGeneration), sync(s.wal)); err != nil {
 		return 0, err
 	}
 
@@ -172,10 +170,14 @@ const (
 	maxShrinkAttempts = 10
 )
 
-// TruncateLog checkpoints and empties the WAL, so that it retains no deleted data. The database
-// file is covered by secure_delete and WipeUnusedSpace. TruncateLog waits for readers of older
+// TruncateLog flushes, checkpoints and empties the WAL, so that it retains no deleted data. The
+// database file is covered by secure_delete and WipeUnusedSpace. TruncateLog waits for readers of older
 // snapshots.
 func (s *Store) TruncateLog(ctx context.Context) error {
+	if err := s.Flush(); err != nil {
+		return err
+	}
+
 	for attempt := 1; ; attempt++ {
 		err := s.checkpoint(ctx, 0) // do most of the work without blocking the writer
 		if err != nil {

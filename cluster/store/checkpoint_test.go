@@ -32,7 +32,7 @@ func TestPowerCutDuringCheckpoint(t *testing.T) {
 		}
 
 		tx.SetApplied(index, 1)
-		if err := tx.Commit(); err != nil {
+		if err := errors.Join(tx.Commit(), s.Flush()); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -232,7 +232,7 @@ func TestAFailedCheckpointKeepsTheLog(t *testing.T) {
 	}
 
 	fill(t, s, 1, "one")
-	if err := s.file.Close(); err != nil {
+	if err := errors.Join(s.Flush(), s.file.Close()); err != nil {
 		t.Fatal(err)
 	}
 

@@ -23,8 +23,9 @@ type conn struct {
 	c     driver.Conn
 	stmts map[statement]driver.Stmt
 
-	inReadTx  bool
-	readIndex uint64 // applied index of that transaction's snapshot
+	inReadTx   bool
+	readIndex  uint64 // applied index of that transaction's snapshot
+	generation uint64 // state.generation from before that transaction began
 }
 
 // pageSize is SQLite's default page size.
@@ -117,6 +118,14 @@ func (c *conn) exec(p statement, args ...driver.NamedValue) error {
 // each runs a prepared statement and calls f with each row; the slice is reused, the values in it
 // are not.
 func (c *conn) each(p statement, args []driver.NamedValue, f func(row []driver.Value)) error {
+	return c.eachWhile(p, args, func(row []driver.Value) bool {
+		f(row)
+		return true
+	})
+}
+
+// eachWhile is like each, but stops when f returns false.
+func (c *conn) eachWhile(p statement, args []driver.NamedValue, f func(row []driver.Value) bool) error {
 	s, err := c.prepared(p)
 	if err != nil {
 		return err
@@ -128,10 +137,9 @@ func (c *conn) each(p statement, args []driver.NamedValue, f func(row []driver.V
 	}
 
 	row := make([]driver.Value, len(rows.Columns()))
-	for err == nil {
-		if err = rows.Next(row); err == nil {
-			f(row)
-		}
+	for more := true; more; {
+		err = rows.Next(row)
+		more = err == nil && f(row)
 	}
 
 	if errors.Is(err, io.EOF) {

@@ -18,13 +18,14 @@ import (
 )
 
 // Copy writes a consistent copy of the database to path, which must not exist, and returns its log
-// position. It blocks neither readers nor the writer, and syncs in chunks to avoid delaying them.
+// position. After a flush, it blocks neither readers nor the writer, and syncs in chunks to avoid
+// delaying them.
 func (s *Store) Copy(path string) (_ Applied, err error) {
 	s.swap.RLock()
 	defer s.swap.RUnlock()
 
-	if s.closed {
-		return Applied{}, ErrClosed
+	if err := s.flush(); err != nil {
+		return Applied{}, err
 	}
 
 	c, err := openConn(s.path, []string{"PRAGMA busy_timeout=5000", "PRAGMA synchronous=OFF"})
@@ -75,7 +76,8 @@ func Read(path string, f func(desk.ReadTx) error) error {
 }
 
 // Peek calls f with read-only access to a database, which a running node may have open. f must read
-// only by key, because another version's database may lack indexes.
+// only by key, because another version's database may lack indexes. It does not see pending changes,
+// so only the feature level and writeThroughTables are current.
 func Peek(path string, f func(desk.ReadTx) error) error {
 	return read(path, readPragmas(), func(*conn) error { return nil }, f)
 }
@@ -107,6 +109,9 @@ func (s *Store) Install(path string) (installed bool, err error) {
 		return false, err
 	}
 	if a.Index <= s.Applied().Index {
+		if err := s.Sync(); err != nil { // Raft drops its log next, so the file must have what the copy has
+			return false, err
+		}
 		return false, removeIfExists(path)
 	}
 	if err := SyncFile(path); err != nil {
@@ -116,8 +121,8 @@ func (s *Store) Install(path string) (installed bool, err error) {
 	s.swap.Lock()
 	defer s.swap.Unlock()
 
-	if s.closed {
-		return false, ErrClosed
+	if err := s.flush(); err != nil {
+		return false, err
 	}
 	if err := s.closeConns(); err != nil {
 		return false, s.explain(err)

@@ -53,9 +53,9 @@ func takeLock(dir string) (*os.File, error) {
 
 func (s *Store) cleanPath() string { return filepath.Join(s.dir, cleanFile) }
 
-// StoppedCleanly reports whether the database in dir has every commit of the last process that used
-// it, because that process closed it or the machine has not been restarted since. Open destroys the
-// evidence.
+// StoppedCleanly reports whether the database in dir has everything that the last process wrote to it,
+// because that process closed it or the machine has not been restarted since. Open destroys the
+// evidence. Reached tells whether there were pending changes besides.
 func StoppedCleanly(dir string) bool {
 	if _, err := os.Stat(filepath.Join(dir, cleanFile)); err == nil {
 		return true
@@ -91,9 +91,13 @@ func (s *Store) quickCheck() error {
 	return s.explain(checkIntegrity(s.write))
 }
 
-// CheckIntegrity looks for damage in the structure of the database, whatever its size. It must not run
-// concurrently with a transaction.
-func (s *Store) CheckIntegrity() error { return checkIntegrity(s.write) }
+// CheckIntegrity looks for damage in the structure of the database, whatever its size. The caller must
+// not be in a transaction.
+func (s *Store) CheckIntegrity() error {
+	s.writing.Lock()
+	defer s.writing.Unlock()
+	return checkIntegrity(s.write)
+}
 
 func checkIntegrity(c *conn) error {
 	found, err := c.queryStrings("PRAGMA quick_check(1)")
@@ -122,6 +126,8 @@ func (s *Store) explain(err error) error {
 		return fmt.Errorf("%s %w", s.path, err)
 	case errors.As(err, &corrupt):
 		return fmt.Errorf("%s is damaged: %w; restore a backup, or rejoin the cluster with an empty directory", s.path, err)
+	case errors.Is(err, syscall.ENOSPC):
+		return s.explainFull(err)
 	case !errors.As(err, &sqliteErr):
 		return fmt.Errorf("%s: %w", s.path, err)
 	}
@@ -135,10 +141,14 @@ func (s *Store) explain(err error) error {
 	case sqlite3.SQLITE_CORRUPT, sqlite3.SQLITE_NOTADB:
 		return fmt.Errorf("%s is damaged: %w; restore a backup, or rejoin the cluster with an empty directory", s.path, err)
 	case sqlite3.SQLITE_FULL:
-		return fmt.Errorf("the disk that holds %s is full: %w; free up space, then restart", s.path, err)
+		return s.explainFull(err)
 	case sqlite3.SQLITE_READONLY, sqlite3.SQLITE_CANTOPEN, sqlite3.SQLITE_PERM, sqlite3.SQLITE_AUTH:
 		return fmt.Errorf("%s can't be written: %w; change its owner", s.path, err)
 	}
 
 	return fmt.Errorf("%s: %w", s.path, err)
+}
+
+func (s *Store) explainFull(err error) error {
+	return fmt.Errorf("the disk that holds %s is full: %w; free up space, then restart", s.path, err)
 }

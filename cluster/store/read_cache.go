@@ -24,22 +24,6 @@ type readCache struct {
 	scans   scanCache
 	upTo    uint64 // index of the last commit published
 	enabled bool   // false after a commit that did not advance the index
-
-	committing bool // a new snapshot may or may not include the running commit
-}
-
-// unknownIndex matches no snapshot.
-const unknownIndex = ^uint64(0)
-
-// newest returns the index of the newest commit. It returns unknownIndex during a commit, which a
-// reader may already see, and when two commits have the same index.
-func (rc *readCache) newest() uint64 {
-	rc.mu.RLock()
-	defer rc.mu.RUnlock()
-	if !rc.enabled || rc.committing {
-		return unknownIndex
-	}
-	return rc.upTo
 }
 
 // version is a record as of the commit with index from.
@@ -114,7 +98,6 @@ func (rc *readCache) prepare(index uint64) {
 	rc.mu.Lock()
 	defer rc.mu.Unlock()
 
-	rc.committing = true
 	if index <= rc.upTo {
 		clear(rc.rows)
 		rc.size = 0
@@ -129,7 +112,6 @@ func (rc *readCache) publish(index uint64, changed []rowKey, writer *writeCache)
 	rc.mu.Lock()
 	defer rc.mu.Unlock()
 
-	rc.committing = false
 	if index <= rc.upTo {
 		return
 	}

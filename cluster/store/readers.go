@@ -13,7 +13,7 @@ const maxReaders = 8
 
 // pool holds the connections for reading. A connection that has read the newest state keeps its
 // transaction open for the next reader, because most records are read many times between two
-// commits. Before a write or a checkpoint these idle transactions must be ended (endIdle): SQLite
+// flushes. Before a write or a checkpoint these idle transactions must be ended (endIdle): SQLite
 // can't restart its write-ahead log while a transaction reads from it.
 type pool struct {
 	slots chan struct{} // one token per connection in use
@@ -83,10 +83,14 @@ func (p *pool) close() error {
 	return err
 }
 
-// begin opens a read transaction on the newest state, or keeps the open one if it reads that state
-// already.
-func (c *conn) begin(newest uint64) error {
-	if c.inReadTx && c.readIndex == newest {
+// isCurrent reports whether the connection has a read transaction that began in this generation.
+func (c *conn) isCurrent(generation uint64) bool {
+	return c.inReadTx && c.generation == generation && generation != unknownGeneration
+}
+
+// begin opens a read transaction on SQLite's last commit, or keeps the open one if it is current.
+func (c *conn) begin(generation uint64) error {
+	if c.isCurrent(generation) {
 		return nil
 	}
 	if err := c.end(); err != nil {
@@ -97,6 +101,7 @@ func (c *conn) begin(newest uint64) error {
 	}
 
 	c.inReadTx = true
+	c.generation = generation
 	var err error
 	c.readIndex, err = c.snapshot()
 	return err

@@ -3,10 +3,11 @@
 // Package store keeps a desk's records in one SQLite file, which is at the same time the state
 // machine's snapshot.
 //
-// The file is in WAL mode with synchronous=NORMAL: a commit costs no sync, a power cut takes the
-// file back to an earlier commit and never damages it, and the raft log, which is synced, holds
-// what was lost. That is why the index of the last log entry applied is written in the same
-// transaction as the entry's effects.
+// The Raft log, which is synced, makes a change durable. So a commit only publishes its changes in
+// memory (pending.go), where reads see them, and they are flushed to SQLite in batches (flush.go). The
+// file is in WAL mode with synchronous=NORMAL: a flush costs no sync, and a power cut takes the file
+// back to an earlier flush and never damages it. Each flush includes the index of the last log entry
+// applied, after which a start replays the log.
 //
 // There is one writing connection, used by the goroutine that applies the log, and a pool of
 // reading ones. Each table of desk.Tables is a WITHOUT ROWID table (key, data), each of its indexes
@@ -21,6 +22,7 @@ import (
 	"os"
 	"path/filepath"
 	"sync"
+	"sync/atomic"
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lib/disk"
@@ -51,13 +53,19 @@ type Store struct {
 	readCache *readCache
 	readers   *pool
 	closed    bool
-	applied   Applied // of the last commit; guarded by mu
-	mu        sync.Mutex
+	state     atomic.Pointer[state]
 
-	writing       sync.Mutex // held from Begin to Commit or Rollback
-	pages         int        // written since the last checkpoint was due
+	mu      sync.Mutex
+	failure error         // of the flush or checkpoint that failed; guarded by mu
+	failed  chan struct{} // closed when failure is set
+
+	writing     sync.Mutex  // held from Begin to Commit or Rollback
+	reached     reachedFile // guarded by writing
+	flushDue    lifetime.Flag
+	stopFlushes func()
+
+	pages         int // written since the last checkpoint was due
 	checkpointDue lifetime.Flag
-	checkpointErr error // of the checkpoint that failed; guarded by mu
 	// file and wal are kept for syncing. They must stay open as long as SQLite's connections,
 	// because closing any descriptor of a file releases the process's POSIX locks on it.
 	file, wal       *os.File
@@ -76,7 +84,14 @@ func Open(dir string) (_ *Store, err error) {
 		return nil, err
 	}
 
-	s := &Store{dir: dir, path: filepath.Join(dir, File), lock: lock, checkpointDue: lifetime.NewFlag(), stopCheckpoints: func() {}}
+	s := &Store{
+		dir:           dir,
+		path:          filepath.Join(dir, File),
+		lock:          lock,
+		failed:        make(chan struct{}),
+		flushDue:      lifetime.NewFlag(),
+		checkpointDue: lifetime.NewFlag(),
+	}
 	defer func() {
 		if err != nil {
 			s.closeConns()
@@ -86,6 +101,9 @@ func Open(dir string) (_ *Store, err error) {
 
 	unclean, err := s.markInUse()
 	if err != nil {
+		return nil, err
+	}
+	if err := s.reached.load(dir); err != nil {
 		return nil, err
 	}
 	if err := s.openConns(); err != nil {
@@ -98,25 +116,27 @@ func Open(dir string) (_ *Store, err error) {
 		}
 	}
 
-	ctx, stop := context.WithCancel(context.Background())
-	var checkpoints sync.WaitGroup
-	checkpoints.Go(func() { s.checkpointLoop(ctx) })
-	s.stopCheckpoints = func() {
-		stop()
-		checkpoints.Wait()
-	}
+	s.stopFlushes = startLoop(s.flushLoop)
+	s.stopCheckpoints = startLoop(s.checkpointLoop)
 	return s, nil
+}
+
+// startLoop runs loop in a goroutine. stop ends it and waits for it.
+func startLoop(loop func(context.Context)) (stop func()) {
+	ctx, cancel := context.WithCancel(context.Background())
+	var running sync.WaitGroup
+	running.Go(func() { loop(ctx) })
+	return func() {
+		cancel()
+		running.Wait()
+	}
 }
 
 // Dir returns the data directory.
 func (s *Store) Dir() string { return s.dir }
 
-// Applied returns the log position of the last commit.
-func (s *Store) Applied() Applied {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return s.applied
-}
+// Applied returns the log position of the last commit, which may still be pending.
+func (s *Store) Applied() Applied { return s.state.Load().applied }
 
 // View calls f with a consistent snapshot. f must not call View.
 func (s *Store) View(ctx context.Context, f func(desk.ReadTx) error) (err error) {
@@ -140,13 +160,21 @@ func (s *Store) View(ctx context.Context, f func(desk.ReadTx) error) (err error)
 		}
 	}
 
-	if err := c.begin(s.readCache.newest()); err != nil {
+	// The state is loaded first, so SQLite's snapshot is either its base or a later flush, which has
+	// all of its changes.
+	now := s.state.Load()
+	if err := c.begin(now.generation); err != nil {
 		return s.explain(errors.Join(err, c.end()))
 	}
 
 	src := &source{c: c, readCache: s.readCache, index: c.readIndex}
+	if c.readIndex == now.base {
+		src.overlay = now.overlay
+		src.index = now.applied.Index
+	}
+
 	err = f(viewSource{src})
-	if src.err != nil || c.readIndex != s.readCache.newest() {
+	if src.err != nil || !c.isCurrent(s.state.Load().generation) {
 		src.err = errors.Join(src.err, c.end())
 	}
 	if src.err != nil {
@@ -180,18 +208,19 @@ func (s *Store) FullSize() (int64, error) {
 // ErrClosed means that the store was closed.
 var ErrClosed = errors.New("store: closed")
 
-// Sync makes all commits so far durable by syncing the WAL.
+// Sync makes all commits so far durable: it flushes them, and syncs the WAL.
 func (s *Store) Sync() error {
 	s.swap.RLock()
 	defer s.swap.RUnlock()
-	if s.closed {
-		return ErrClosed
+	if err := s.flush(); err != nil {
+		return err
 	}
 	return disk.SyncInChunks(context.Background(), s.wal)
 }
 
-// Close waits for all readers, and closes the database. It may be called twice.
+// Close waits for all readers, flushes, and closes the database. It may be called twice.
 func (s *Store) Close() error {
+	s.stopFlushes()
 	s.stopCheckpoints()
 	s.swap.Lock()
 	defer s.swap.Unlock()
@@ -200,12 +229,15 @@ func (s *Store) Close() error {
 		return nil
 	}
 
+	err := s.flush()
 	s.closed = true
-	err := s.closeConns()
+	if err == nil {
+		err = s.closeConns()
+	}
 	if err == nil {
 		err = os.WriteFile(s.cleanPath(), nil, 0o600)
 	}
-	return errors.Join(err, disk.Unlock(s.lock))
+	return errors.Join(err, s.reached.close(s.state.Load().base), disk.Unlock(s.lock))
 }
 
 // openConns opens the write connection, migrates the schema and loads the log position.
@@ -241,20 +273,18 @@ func (s *Store) openConns() error {
 	}
 
 	s.readCache = newReadCache(a.Index)
-	s.mu.Lock()
-	s.applied = a
-	s.mu.Unlock()
+	s.state.Store(&state{overlay: overlay{pending: newPending()}, applied: a, base: a.Index, generation: 1})
 	return nil
 }
 
 // closeConns closes all connections, upon which SQLite checkpoints the write-ahead log and removes
-// it. If an earlier checkpoint has failed, it leaves them open until the process ends: the log may
-// be the only durable copy.
+// it. If the store has failed, it leaves them open until the process ends: the log may be the
+// only durable copy.
 func (s *Store) closeConns() error {
 	if s.write == nil {
 		return nil
 	}
-	if err := s.checkpointFailure(); err != nil {
+	if err := s.Err(); err != nil {
 		return err
 	}
 
@@ -271,11 +301,25 @@ func (s *Store) closeConns() error {
 	return err
 }
 
-// checkpointFailure returns the error of the checkpoint that failed, if one did.
-func (s *Store) checkpointFailure() error {
+// Failed returns a channel that is closed when a flush or a checkpoint has failed. No transaction can
+// begin after that.
+func (s *Store) Failed() <-chan struct{} { return s.failed }
+
+// Err returns why the store has failed, or nil.
+func (s *Store) Err() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.checkpointErr
+	return s.failure
+}
+
+// fail keeps the first failure.
+func (s *Store) fail(err error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.failure == nil {
+		s.failure = err
+		close(s.failed)
+	}
 }
 
 // readApplied reads the database's log position.

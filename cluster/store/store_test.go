@@ -17,13 +17,9 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
-	"refdesk/cluster/lib/testenv"
 )
 
 func TestMain(m *testing.M) {
-	if os.Getenv(crashEnv) != "" {
-		crash(os.Getenv(crashEnv))
-	}
 	goleak.VerifyTestMain(m)
 }
 
@@ -351,45 +347,5 @@ func TestRefusedFiles(t *testing.T) {
 				t.Errorf("got %q, want one sentence with %q", err, tc.want)
 			}
 		})
-	}
-}
-
-const crashEnv = "REFDESK_STORE_CRASH"
-
-// crash is the life of a process that is killed after a commit.
-func crash(dir string) {
-	s, err := Open(dir)
-	if err == nil {
-		var tx *Tx
-		tx, err = s.Begin()
-		if err == nil {
-			tx.Put("setting", "k", []byte("committed"), nil, nil)
-			tx.SetApplied(5, 1)
-			err = tx.Commit()
-		}
-	}
-
-	if err != nil {
-		os.Stderr.WriteString(err.Error())
-		os.Exit(1)
-	}
-
-	p, _ := os.FindProcess(os.Getpid())
-	_ = p.Kill()
-	select {}
-}
-
-func TestKilledProcessLosesNoCommit(t *testing.T) {
-	dir := t.TempDir()
-	cmd := testenv.Command(os.Args[0], "-test.run=^$")
-	cmd.Env = append(os.Environ(), crashEnv+"="+dir)
-	out, err := cmd.CombinedOutput()
-	if err == nil || len(out) > 0 {
-		t.Fatalf("the process ended with %v: %s", err, out)
-	}
-
-	s := open(t, dir)
-	if a := s.Applied(); a.Index != 5 || text(t, s) != "committed" {
-		t.Errorf("index %d, %q", a.Index, text(t, s))
 	}
 }

@@ -6,9 +6,9 @@ import (
 	"bytes"
 	"cmp"
 	"database/sql/driver"
-	"errors"
 	"iter"
 	"runtime"
+	"slices"
 
 	"refdesk/cluster/desk"
 )
@@ -18,6 +18,7 @@ type source struct {
 	c   *conn
 	err error
 
+	overlay   overlay    // the changes that c does not see
 	readCache *readCache // nil for the writer, which has its own cache
 	index     uint64     // applied index of a View's snapshot
 	rows      int        // rows read so far
@@ -50,8 +51,12 @@ func (s *source) Get(t desk.Table, key string) (data []byte, ok bool) {
 	return data, ok
 }
 
-// queryRecord reads a record from the database.
+// queryRecord reads a record from the pending changes or the database.
 func (s *source) queryRecord(t desk.Table, key string) (data []byte, ok bool) {
+	if c := s.overlay.record(t, key); c != nil {
+		return c.data, c.ok
+	}
+
 	query := statement{text: "SELECT data FROM %t WHERE key=?", table: t}
 	s.Fail(s.c.each(query, []driver.NamedValue{blobArg(1, key)}, func(row []driver.Value) {
 		data = row[0].([]byte)
@@ -95,14 +100,68 @@ func (s *source) each(read func() []scanRow) iter.Seq2[string, []byte] {
 	}
 }
 
-// queryRange reads the records of a range from the database.
+// queryRange reads the records of a range from the pending changes and the database.
 func (s *source) queryRange(t desk.Table, r desk.Range) (rows []scanRow) {
-	query, args := scanQuery(t, r)
-	s.Fail(s.c.each(query, args, func(row []driver.Value) {
-		rows = append(rows, scanRow{string(row[0].([]byte)), row[1].([]byte)})
-		s.maybeYield()
-	}))
+	s.mergeRange(t, r, s.overlay.changesIn(t, r), func(row scanRow) bool {
+		rows = append(rows, row)
+		return len(rows) != r.Limit
+	})
 	return rows
+}
+
+// mergeRange merges the changed rows of a range into the database's, and calls f with each record until
+// it returns false. It ignores r.Limit.
+func (s *source) mergeRange(t desk.Table, r desk.Range, changed []changedRow, f func(scanRow) bool) {
+	more := true
+	takeChanged := func() {
+		if c := changed[0]; c.record != nil {
+			more = f(scanRow{c.value, c.record.data})
+		}
+		changed = changed[1:]
+	}
+
+	precedes := -1
+	if r.Desc {
+		precedes = 1
+	}
+
+	query, args := scanQuery(t, r)
+	s.Fail(s.c.eachWhile(query, args, func(row []driver.Value) bool {
+		s.maybeYield()
+		at, data, ok := s.storedRow(t, r.Index, row)
+		for more && len(changed) > 0 && changed[0].compare(at) == precedes {
+			takeChanged()
+		}
+
+		switch {
+		case !more:
+		case len(changed) > 0 && changed[0].position == at:
+			takeChanged()
+		case ok:
+			more = f(scanRow{at.value, data})
+		}
+		return more
+	}))
+
+	for more && len(changed) > 0 {
+		takeChanged()
+	}
+}
+
+// storedRow decodes a row of scanQuery. An index row gets the pending version of its record, and ok is
+// false if it has no record.
+func (s *source) storedRow(t desk.Table, x desk.Index, row []driver.Value) (at position, data []byte, ok bool) {
+	at.value = string(row[0].([]byte))
+	data, ok = row[1].([]byte)
+	if x == desk.ByKey {
+		return at, data, ok
+	}
+
+	at.key = string(row[2].([]byte))
+	if c := s.overlay.record(t, at.key); c != nil {
+		return at, c.data, c.ok
+	}
+	return at, data, ok
 }
 
 // rowsPerYield is how many rows a reader processes between calls to runtime.Gosched. A full scan
@@ -117,10 +176,10 @@ func (s *source) maybeYield() {
 	}
 }
 
-// scanQuery returns the statement for a range, with the half-open interval low ≤ value < high.
-func scanQuery(t desk.Table, r desk.Range) (statement, []driver.NamedValue) {
-	low := []byte(r.Prefix)
-	high := prefixEnd(r.Prefix)
+// bounds returns a range as the half-open interval low ≤ value < high. high is nil if it has no end.
+func bounds(r desk.Range) (low, high []byte) {
+	low = []byte(r.Prefix)
+	high = prefixEnd(r.Prefix)
 	if r.After != "" {
 		after := []byte(r.After)
 		next := append(after, 0)
@@ -130,19 +189,21 @@ func scanQuery(t desk.Table, r desk.Range) (statement, []driver.NamedValue) {
 			low = next
 		}
 	}
+	return low, high
+}
 
-	args := make([]driver.NamedValue, 1, 3)
+// scanQuery returns the statement for a range. It has no limit, because pending deletions may hide some
+// of its rows. SQLite reads only those that are fetched, since no scan needs sorting.
+func scanQuery(t desk.Table, r desk.Range) (statement, []driver.NamedValue) {
+	low, high := bounds(r)
+	args := make([]driver.NamedValue, 1, 2)
 	args[0] = blobArg(1, low)
 	if high != nil {
 		args = append(args, blobArg(2, high))
 	}
 
-	limit := int64(-1)
-	if r.Limit > 0 {
-		limit = int64(r.Limit)
-	}
 	text := scanText(r.Index != desk.ByKey, high != nil, r.Desc)
-	return statement{text, t, r.Index}, append(args, intArg(len(args)+1, limit))
+	return statement{text, t, r.Index}, args
 }
 
 // scanText returns the SQL of a scan by key or by an index, with or without an upper end.
@@ -167,18 +228,13 @@ func scanText(indexed, bounded, desc bool) string {
 }
 
 const (
-	addEntry = "INSERT OR IGNORE INTO %x (value, key) VALUES (?,?)"
-
-	// SQLite plans with the value of a bare "LIMIT ?", and so compiles the statement again at each use.
-	limitClause = " LIMIT CAST(? AS INTEGER)"
-
 	scanKeys  = "SELECT key, data FROM %t WHERE key>=?"
-	firstKeys = " ORDER BY key" + limitClause
-	lastKeys  = " ORDER BY key DESC" + limitClause
+	firstKeys = " ORDER BY key"
+	lastKeys  = " ORDER BY key DESC"
 
-	scanIndex    = "SELECT i.value, t.data FROM %x i CROSS JOIN %t t ON t.key=i.key WHERE i.value>=?"
-	firstEntries = " ORDER BY i.value, i.key" + limitClause
-	lastEntries  = " ORDER BY i.value DESC, i.key DESC" + limitClause
+	scanIndex    = "SELECT i.value, t.data, i.key FROM %x i LEFT JOIN %t t ON t.key=i.key WHERE i.value>=?"
+	firstEntries = " ORDER BY i.value, i.key"
+	lastEntries  = " ORDER BY i.value DESC, i.key DESC"
 )
 
 // prefixEnd returns the first byte string after all those that start with prefix; nil if there is none.
@@ -201,9 +257,13 @@ func prefixEnd(prefix string) []byte {
 type Tx struct {
 	source
 	s       *Store
-	done    bool
+	before  *state
 	applied Applied
 	changed []rowKey
+
+	writeThrough bool // Commit must flush
+	spilled      bool // SQLite's transaction is a write transaction
+	done         bool
 }
 
 // Begin opens the transaction.
@@ -211,38 +271,56 @@ func (s *Store) Begin() (*Tx, error) {
 	if s.closed {
 		return nil, ErrClosed
 	}
-	if err := s.checkpointFailure(); err != nil {
+	if err := s.Err(); err != nil {
 		return nil, err
 	}
 
 	s.writing.Lock()
-	if err := errors.Join(s.readers.endIdle(), s.write.exec(statement{text: "BEGIN IMMEDIATE"})); err != nil {
+	if err := s.write.exec(statement{text: "BEGIN"}); err != nil {
 		s.writing.Unlock()
 		return nil, s.explain(err)
 	}
-	return &Tx{source: source{c: s.write}, s: s, applied: s.Applied()}, nil
+
+	now := s.state.Load()
+	next := overlay{now.overlay.pending, now.overlay.tx + 1}
+	return &Tx{source: source{c: s.write, overlay: next}, s: s, before: now, applied: now.applied}, nil
 }
 
 // Put stores a record and changes its index rows.
 func (t *Tx) Put(tb desk.Table, key string, data []byte, drop, add []desk.IndexEntry) {
-	t.s.cache.write(rowKey{tb, key}, data, true)
-	t.changed = append(t.changed, rowKey{tb, key})
-	t.drop(tb, key, drop)
-	for _, e := range add {
-		t.exec(statement{addEntry, tb, e.Index}, blobArg(1, e.Value), blobArg(2, key))
-	}
+	t.write(rowKey{tb, key}, slices.Clone(data), true, drop, add)
 }
 
 // Delete removes a record and its index rows.
 func (t *Tx) Delete(tb desk.Table, key string, drop []desk.IndexEntry) {
-	t.s.cache.write(rowKey{tb, key}, nil, false)
-	t.changed = append(t.changed, rowKey{tb, key})
-	t.drop(tb, key, drop)
+	t.write(rowKey{tb, key}, nil, false, drop, nil)
 }
 
-func (t *Tx) drop(tb desk.Table, key string, entries []desk.IndexEntry) {
-	for _, e := range entries {
-		t.exec(statement{"DELETE FROM %x WHERE value=? AND key=?", tb, e.Index}, blobArg(1, e.Value), blobArg(2, key))
+func (t *Tx) write(id rowKey, data []byte, ok bool, drop, add []desk.IndexEntry) {
+	if t.err != nil || t.done {
+		return
+	}
+
+	t.s.cache.write(id, data, ok)
+	t.changed = append(t.changed, id)
+	t.writeThrough = t.writeThrough || writeThroughTables[id.table]
+
+	t.Fail(t.overlay.set(tree{id.table, desk.ByKey}, position{value: id.key}, data, ok))
+	for _, e := range drop {
+		t.Fail(t.overlay.set(tree{id.table, e.Index}, position{e.Value, id.key}, nil, false))
+	}
+	for _, e := range add {
+		t.Fail(t.overlay.set(tree{id.table, e.Index}, position{e.Value, id.key}, nil, true))
+	}
+
+	if t.overlay.size > spillSize {
+		t.spill()
+	}
+}
+
+func (t *Tx) exec(p statement, args ...driver.NamedValue) {
+	if t.err == nil {
+		t.Fail(t.c.exec(p, args...))
 	}
 }
 
@@ -256,6 +334,7 @@ func (t *Tx) SetApplied(index, term uint64) {
 func (t *Tx) SetConfig(index uint64, config []byte) {
 	t.applied.ConfigIndex = index
 	t.applied.Config = config
+	t.WriteThrough()
 }
 
 // ResetApplied resets the log position to zero, so that a new log can start from these records.
@@ -269,34 +348,65 @@ func (t *Tx) Err() error {
 	return t.s.explain(t.err)
 }
 
-// Commit commits the transaction. If a read or write failed, it rolls back and returns that error.
+// Commit makes the transaction visible to readers, and usually leaves it pending. If a read or write
+// failed, it rolls back and returns that error.
 func (t *Tx) Commit() error {
 	if t.done {
 		return t.Err()
 	}
 
-	t.flush("")
-	t.exec(statement{text: "UPDATE applied SET idx=?1, term=?2, config_idx=?3, config=?4, kept=?1"},
-		intArg(1, int64(t.applied.Index)), intArg(2, int64(t.applied.Term)), intArg(3, int64(t.applied.ConfigIndex)), blobArg(4, t.applied.Config))
-	t.s.readCache.prepare(t.applied.Index)
-	t.exec(statement{text: "COMMIT"})
+	// A change that does not advance the index has no log entry, so only SQLite can keep it.
+	advanced := t.applied.Index > t.before.applied.Index
+	changed := len(t.changed) > 0 || t.applied.Index != t.before.applied.Index
+	if changed {
+		t.s.readCache.prepare(t.applied.Index)
+	}
+
+	commit := t.commitPending
+	if !advanced || t.writeThrough || t.spilled || t.overlay.size > maxPendingSize {
+		commit = t.commitToSQLite
+	}
+
+	next := commit()
 	if t.err != nil {
 		t.Rollback()
 		return t.Err()
 	}
 
 	t.done = true
-	t.s.countWrittenPages()
-	t.s.writing.Unlock()
-	t.s.readCache.publish(t.applied.Index, t.changed, t.s.cache)
+	if changed {
+		t.s.readCache.publish(t.applied.Index, t.changed, t.s.cache)
+	}
+	t.s.state.Store(next)
+	if !t.spilled && t.before.applied.Index == t.before.base {
+		t.s.flushDue.Set()
+	}
+
 	t.s.cache.trim()
-	t.s.mu.Lock()
-	t.s.applied = t.applied
-	t.s.mu.Unlock()
+	t.s.writing.Unlock()
 	return nil
 }
 
-// Rollback rolls the transaction back. After Commit it does nothing.
+// commitPending leaves the changes in memory, and returns the new state.
+func (t *Tx) commitPending() *state {
+	if t.err == nil {
+		t.Fail(t.s.reached.advance(t.applied))
+	}
+	t.exec(statement{text: "ROLLBACK"}) // ends the read transaction
+	return &state{overlay: t.overlay, applied: t.applied, base: t.before.base, generation: t.before.generation}
+}
+
+// commitToSQLite commits all pending changes together with the log position, and returns the new state.
+func (t *Tx) commitToSQLite() *state {
+	t.spill()
+	t.exec(statement{text: "UPDATE applied SET idx=?1, term=?2, config_idx=?3, config=?4, kept=?1"},
+		intArg(1, int64(t.applied.Index)), intArg(2, int64(t.applied.Term)), intArg(3, int64(t.applied.ConfigIndex)), blobArg(4, t.applied.Config))
+	t.exec(statement{text: "COMMIT"})
+	t.s.countWrittenPages()
+	return &state{overlay: t.overlay, applied: t.applied, base: t.applied.Index, generation: t.before.generation + 1}
+}
+
+// Rollback rolls the transaction back. Earlier ones stay pending. After Commit it does nothing.
 func (t *Tx) Rollback() {
 	if t.done {
 		return
@@ -304,8 +414,8 @@ func (t *Tx) Rollback() {
 
 	t.done = true
 	t.s.cache = newWriteCache()
-	if err := t.c.exec(statement{text: "ROLLBACK"}); err != nil {
-		t.Fail(err)
-	}
+	t.before.overlay.discard(t.overlay.tx)
+	t.Fail(t.c.exec(statement{text: "ROLLBACK"}))
+	t.s.state.Store(t.before)
 	t.s.writing.Unlock()
 }

@@ -32,6 +32,10 @@ const (
 // deleted record, but not the copies that SQLite left there when it rebalanced the tree. Unlike
 // VACUUM, this blocks the writer only briefly and needs no second copy of the database.
 func (s *Store) WipeUnusedSpace(ctx context.Context) error {
+	if err := s.Flush(); err != nil { // a later flush of the deletions could leave new copies
+		return err
+	}
+
 	// Page 1 holds only the file header and the schema.
 	for first := 2; ctx.Err() == nil; first += wipeBatchSize {
 		more, err := s.wipeBatch(first)
@@ -54,7 +58,7 @@ func (s *Store) wipeBatch(first int) (more bool, err error) {
 	s.writing.Lock()
 	defer s.writing.Unlock()
 
-	if err := s.checkpointFailure(); err != nil {
+	if err := s.Err(); err != nil {
 		return false, err
 	}
 	total, err := queryInt(s.write, "PRAGMA page_count")

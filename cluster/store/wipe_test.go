@@ -4,6 +4,7 @@ package store
 
 import (
 	"bytes"
+	"errors"
 	"io"
 	"math"
 	"math/rand/v2"
@@ -39,7 +40,7 @@ func overwriteRecords(t *testing.T, s *Store, random *rand.Rand) map[string][]by
 		}
 
 		tx.SetApplied(s.Applied().Index+1, 1)
-		if err := tx.Commit(); err != nil {
+		if err := errors.Join(tx.Commit(), s.Flush()); err != nil {
 			t.Fatal(err)
 		}
 	}

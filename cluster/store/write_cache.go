@@ -3,9 +3,7 @@
 package store
 
 import (
-	"database/sql/driver"
 	"iter"
-	"slices"
 
 	"refdesk/cluster/desk"
 )
@@ -20,11 +18,10 @@ const maxTxCacheSize = 32 << 20
 // rowOverhead estimates the bytes that a cached record uses besides its key and data.
 const rowOverhead = 200
 
-// writeCache is the writer's write-back cache. Most commands touch the same counters and active
-// chats, which then cost one statement per transaction.
+// writeCache holds the records that the writer has recently read or written. Most commands touch the
+// same counters and active chats.
 type writeCache struct {
 	rows  map[rowKey]*cachedRow
-	dirty []rowKey // in the order of their first change
 	size  int
 	scans scanCache
 }
@@ -35,9 +32,8 @@ type rowKey struct {
 }
 
 type cachedRow struct {
-	data  []byte
-	ok    bool // the record exists
-	dirty bool // not written to the database yet
+	data []byte
+	ok   bool // the record exists
 }
 
 func newWriteCache() *writeCache { return &writeCache{rows: map[rowKey]*cachedRow{}} }
@@ -48,7 +44,7 @@ func (w *writeCache) fill(id rowKey, data []byte, ok bool) {
 	w.size += len(id.key) + len(data) + rowOverhead
 }
 
-// write buffers a change until the next flush.
+// write caches a change.
 func (w *writeCache) write(id rowKey, data []byte, ok bool) {
 	w.scans.invalidate(id.table)
 	if w.rows[id] == nil {
@@ -56,17 +52,12 @@ func (w *writeCache) write(id rowKey, data []byte, ok bool) {
 	}
 
 	c := w.rows[id]
-	if !c.dirty {
-		c.dirty = true
-		w.dirty = append(w.dirty, id)
-	}
-
 	w.size += len(data) - len(c.data)
-	c.data = slices.Clone(data)
+	c.data = data
 	c.ok = ok
 }
 
-// trim clears the cache when it has become too large. No row may be dirty then.
+// trim clears the cache when it has become too large.
 func (w *writeCache) trim() {
 	if w.size > cacheSize {
 		*w = *newWriteCache()
@@ -95,7 +86,6 @@ func (t *Tx) Get(tb desk.Table, key string) ([]byte, bool) {
 func (t *Tx) Scan(tb desk.Table, r desk.Range) iter.Seq2[string, []byte] {
 	return t.each(func() []scanRow {
 		if t.s.cache.size > maxTxCacheSize {
-			t.flush("")
 			t.s.cache.trim()
 		}
 
@@ -104,38 +94,10 @@ func (t *Tx) Scan(tb desk.Table, r desk.Range) iter.Seq2[string, []byte] {
 			return x.rows
 		}
 
-		t.flush(tb)
 		x.rows = t.queryRange(tb, r)
 		if t.err == nil {
 			t.s.cache.scans.put(tb, r, x)
 		}
 		return x.rows
 	})
-}
-
-const putRecord = "INSERT INTO %t (key, data) VALUES (?,?) ON CONFLICT (key) DO UPDATE SET data=excluded.data"
-
-// flush writes the dirty rows of one table, or of all tables if only is "".
-func (t *Tx) flush(only desk.Table) {
-	w := t.s.cache
-	w.dirty = slices.DeleteFunc(w.dirty, func(id rowKey) bool {
-		if only != "" && id.table != only {
-			return false
-		}
-
-		c := w.rows[id]
-		c.dirty = false
-		if c.ok {
-			t.exec(statement{text: putRecord, table: id.table}, blobArg(1, id.key), blobArg(2, c.data))
-		} else {
-			t.exec(statement{text: "DELETE FROM %t WHERE key=?", table: id.table}, blobArg(1, id.key))
-		}
-		return true
-	})
-}
-
-func (t *Tx) exec(p statement, args ...driver.NamedValue) {
-	if t.err == nil {
-		t.Fail(t.c.exec(p, args...))
-	}
 }

@@ -17,7 +17,9 @@ func TestIncompleteAddressWarning(t *testing.T) {
 		"--dir /var/lib/refdesk@second": false,
 	} {
 		var stdout, stderr strings.Builder
-		newInvocation(command{name: "staff add"}, strings.Fields(args), &stdout, &stderr).warnOfIncompleteAddresses()
+		in := newInvocation(command{name: "staff add"}, &stdout, &stderr)
+		in.allArgs = strings.Fields(args)
+		in.warnOfIncompleteAddresses()
 		if got := stderr.Len() > 0; got != want || stdout.Len() > 0 {
 			t.Errorf("%s: got stderr %q and stdout %q, want a warning = %t", args, &stderr, &stdout, want)
 		}

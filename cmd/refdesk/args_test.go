@@ -14,7 +14,7 @@ import (
 	"refdesk/cmd/internal/node/adminapi"
 )
 
-// Flags may stand anywhere around the names, and before the word that says what to do.
+// Flags may stand anywhere around the arguments. Only --dir and -c may precede a command's name.
 func TestFlagsInAnyPosition(t *testing.T) {
 	dir := t.TempDir()
 	var got adminapi.AddressArgs
@@ -35,7 +35,7 @@ func TestFlagsInAnyPosition(t *testing.T) {
 
 	for _, line := range []string{
 		"staff address ana --usual --dir DIR", "staff address --usual ana --dir DIR", "staff address --dir DIR --usual ana", "staff --dir DIR address ana --usual",
-		"staff --dir=DIR --usual address ana",
+		"--dir nowhere staff --dir=DIR address -usual ana", "--dir nowhere staff address ana --usual -dir DIR",
 	} {
 		got = adminapi.AddressArgs{}
 		var out, errs bytes.Buffer
@@ -45,7 +45,10 @@ func TestFlagsInAnyPosition(t *testing.T) {
 		}
 	}
 
-	for _, line := range []string{"staff address --usual", "staff address ana ben", "staff address --everybody --what", "staff --dir DIR"} {
+	for _, line := range []string{
+		"staff address --usual", "staff address ana ben", "staff address --everybody --what", "staff --dir DIR",
+		"staff --usual address ana", "--dir DIR version",
+	} {
 		var out, errs bytes.Buffer
 		if code := run(t.Context(), strings.Fields(line), &out, &errs); code != 2 {
 			t.Errorf("%s: exit %d, %s", line, code, errs.String())

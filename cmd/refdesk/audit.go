@@ -20,25 +20,25 @@ import (
 const auditPollInterval = time.Second
 
 // runAudit prints the audit log or verifies a saved copy.
-func runAudit(ctx context.Context, in *invocation) error {
-	after := in.flags.Uint64("after", 0, "start after the entry with this `NUMBER`")
+func runAudit(in *invocation) action {
+	after := in.flags.Uint64Var(new(uint64), "after", 0, "start after the entry with this `NUMBER`")
 	follow := in.flags.Bool("follow", false, "keep printing new entries, even across node restarts")
 	check := in.flags.String("check", "", "verify the hash chain of an exported `FILE`; does not need a running desk")
-	if _, err := in.arguments(0, unexpectedArg); err != nil {
-		return err
-	}
-	if *check == "" {
-		return printAudit(ctx, in, in.dir, *after, *follow)
-	}
-	if *follow || *after != 0 {
-		return usagef("--check cannot be combined with --follow or --after")
-	}
 
-	file, err := os.Open(*check)
-	if err != nil {
-		return err
+	return func(ctx context.Context) error {
+		if *check == "" {
+			return printAudit(ctx, in, in.dir, *after, *follow)
+		}
+		if *follow || *after != 0 {
+			return usagef("--check cannot be combined with --follow or --after")
+		}
+
+		file, err := os.Open(*check)
+		if err != nil {
+			return err
+		}
+		return errors.Join(checkAudit(file, in.stdout), file.Close())
 	}
-	return errors.Join(checkAudit(file, in.stdout), file.Close())
 }
 
 // printAudit prints the entries numbered above after. It fails at a break in the hash chain.

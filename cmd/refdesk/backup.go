@@ -14,53 +14,54 @@ import (
 )
 
 // runBackup makes a backup of the desk on this machine.
-func runBackup(ctx context.Context, in *invocation) error {
+func runBackup(in *invocation) action {
 	key := in.flags.String("key", "", "desk key `FILE` (default: desk.key in the data directory)")
-	keep := in.flags.Int("keep", 0,
+	keep := in.flags.IntVar(new(int), "keep", 0,
 		"for scheduled backups: create a dated backup in TARGET, verify it, and keep only the newest `N`")
 	asJSON := in.flags.Bool("json", false, "print the result as JSON")
 	in.quietFlag()
-	name, err := in.argument(unexpectedArg, "specify the backup directory; it must not exist yet")
-	if err != nil {
-		return err
-	}
-	if *keep < 0 {
-		return usagef("specify how many backups to keep, such as --keep 14")
-	}
+	in.argument(unexpectedArg, "specify the backup directory; it must not exist yet")
 
-	target, err := filepath.Abs(name)
-	if err != nil {
-		return err
-	}
-
-	if *keep > 0 {
-		r, err := backups.Rotate(ctx, in.dir, target, *key, *keep, in.progress.update)
-		in.progress.end()
-		if r.Dir != "" {
-			err = errors.Join(err, setup.ChownToDirOwner(target, filepath.Base(r.Dir)))
+	return func(ctx context.Context) error {
+		name := in.arg()
+		if *keep < 0 {
+			return usagef("specify how many backups to keep, such as --keep 14")
 		}
+
+		target, err := filepath.Abs(name)
 		if err != nil {
 			return err
 		}
-		if r.Problem != "" {
-			fmt.Fprintf(in.stderr, "the backup needs attention: %s\n", r.Problem)
+
+		if *keep > 0 {
+			r, err := backups.Rotate(ctx, in.dir, target, *key, *keep, in.progress.update)
+			in.progress.end()
+			if r.Dir != "" {
+				err = errors.Join(err, setup.ChownToDirOwner(target, filepath.Base(r.Dir)))
+			}
+			if err != nil {
+				return err
+			}
+			if r.Problem != "" {
+				fmt.Fprintf(in.stderr, "the backup needs attention: %s\n", r.Problem)
+			}
+
+			return printBackup(in, r.Dir, r.Result, *asJSON)
 		}
 
-		return printBackup(in, r.Dir, r.Result, *asJSON)
-	}
-
-	r, err := backups.Create(ctx, in.dir, target, *key, in.progress.update)
-	in.progress.end()
-	if err != nil {
-		return err
-	}
-
-	if len(r.Missing) == 0 {
-		if err := backups.SendReport(ctx, in.dir, backups.Report{Place: target, Size: uint64(r.Bytes)}); err != nil {
-			fmt.Fprintf(in.stderr, "the backup was created, but the desk could not record it: %v\n", err)
+		r, err := backups.Create(ctx, in.dir, target, *key, in.progress.update)
+		in.progress.end()
+		if err != nil {
+			return err
 		}
+
+		if len(r.Missing) == 0 {
+			if err := backups.SendReport(ctx, in.dir, backups.Report{Place: target, Size: uint64(r.Bytes)}); err != nil {
+				fmt.Fprintf(in.stderr, "the backup was created, but the desk could not record it: %v\n", err)
+			}
+		}
+		return printBackup(in, name, r, *asJSON)
 	}
-	return printBackup(in, name, r, *asJSON)
 }
 
 // printBackup prints the location and size of a backup.

@@ -30,40 +30,39 @@ type checkReport struct {
 	Notes  []string `json:"notes"` // warnings and findings that don't fail the check
 }
 
-func runCheck(ctx context.Context, in *invocation) error {
+func runCheck(in *invocation) action {
 	asJSON := in.jsonFlag()
-	names, err := in.arguments(1, unexpectedArg)
-	if err != nil {
+	in.arguments(1, unexpectedArg)
+
+	return func(ctx context.Context) error {
+		file := cmp.Or(in.arg(), in.configFile)
+		if setup.HasDesk(file) {
+			file = setup.ConfigFileIn(file)
+		}
+
+		var notes []string
+		cfg, err := checkFiles(file)
+		if err == nil {
+			notes, err = checkServices(ctx, cfg)
+			notes = slices.DeleteFunc(notes, func(note string) bool { return note == "" })
+		}
+
+		if *asJSON {
+			report := checkReport{File: file, OK: err == nil, Errors: []string{}, Notes: nonNil(notes)}
+			if err != nil {
+				report.Errors = strings.Split(err.Error(), "\n")
+			}
+			return errors.Join(in.printJSON(report), err)
+		}
+
+		for _, note := range notes {
+			fmt.Fprintln(in.stdout, note)
+		}
+		if err == nil {
+			fmt.Fprintf(in.stdout, "%s is sound: node %s of the desk for %s.\n", file, cfg.Cluster.ID, cfg.Desk.Domain)
+		}
 		return err
 	}
-
-	file := cmp.Or(strings.Join(names, ""), in.configFile)
-	if setup.HasDesk(file) {
-		file = setup.ConfigFileIn(file)
-	}
-
-	var notes []string
-	cfg, err := checkFiles(file)
-	if err == nil {
-		notes, err = checkServices(ctx, cfg)
-		notes = slices.DeleteFunc(notes, func(note string) bool { return note == "" })
-	}
-
-	if *asJSON {
-		report := checkReport{File: file, OK: err == nil, Errors: []string{}, Notes: nonNil(notes)}
-		if err != nil {
-			report.Errors = strings.Split(err.Error(), "\n")
-		}
-		return errors.Join(in.printJSON(report), err)
-	}
-
-	for _, note := range notes {
-		fmt.Fprintln(in.stdout, note)
-	}
-	if err == nil {
-		fmt.Fprintf(in.stdout, "%s is sound: node %s of the desk for %s.\n", file, cfg.Cluster.ID, cfg.Desk.Domain)
-	}
-	return err
 }
 
 // checkServices checks a valid configuration against its secrets, the network and the running node.

@@ -4,7 +4,6 @@ package main
 
 import (
 	"context"
-	"slices"
 	"strings"
 )
 
@@ -14,12 +13,16 @@ type command struct {
 	usage   string // arguments and required flags
 	summary string
 	example string // example arguments
-	// run must define and parse its flags before it has any side effect. A command with subcommands
-	// has no run, usage or example.
-	run runFunc
+	// A command with subcommands has no declare, usage or example.
+	declare declareFunc
 }
 
-type runFunc func(ctx context.Context, in *invocation) error
+// declareFunc declares a command's flags and arguments, and returns its action. It must do nothing
+// else, because it is called for every command, even during help and completion.
+type declareFunc func(in *invocation) action
+
+// action runs a command, after its flags have been assigned and its arguments counted.
+type action func(ctx context.Context) error
 
 // group is a section of the help.
 type group struct {
@@ -40,7 +43,7 @@ func groups() []group {
 			{"staff add", "ACCOUNT", "add a staff member", `eli --name "Eli Marsh" --email eli@library.example`, withDir(staffAdd)},
 			{"staff set", "ACCOUNT", "edit a staff member's name, role, email address or departments", "eli --role lead", withDir(staffSet)},
 			{"staff import", "FILE", "add staff from a spreadsheet; existing accounts are not changed", "staff.csv --dry-run", withDir(staffImport().run)},
-			{"staff undo", "", "undo the last staff import (within 24 hours)", "", withDir(staffImport().undo)},
+			{"staff undo", "", "undo the last staff import (within 24 hours)", "", withDir(plain(staffImport().undo))},
 			{"staff invite", "ACCOUNT", "send a one-time link for setting a password", "eli", withDir(staffInvite)},
 			{"staff list", "", "list staff with their roles, departments and devices", "", withDir(staffList)},
 			{"staff disable", "ACCOUNT", "disable an account, end its sessions and return its chats to the queue", "eli", withName(nameArg, staffDisable)},
@@ -80,20 +83,20 @@ func groups() []group {
 			{"faq import", "FILE", "add or update FAQs from a spreadsheet or text file", "faqs.csv --dry-run", withDir(faqImport().run)},
 			{"faq export", "[FILE]", "export all FAQs as text, or as CSV if FILE ends in .csv", "faqs.txt", withName(fileArg, faqExport)},
 			{"faq redirects", "[FILE]", "export the old and new URLs of imported FAQs as CSV", "redirects.csv", withName(fileArg, faqRedirects)},
-			{"faq undo", "", "undo the last FAQ import (within 24 hours)", "", withDir(faqImport().undo)},
+			{"faq undo", "", "undo the last FAQ import (within 24 hours)", "", withDir(plain(faqImport().undo))},
 
 			{name: "replies", summary: "import or export saved replies"},
 			{"replies import", "FILE", "add or update shared saved replies from a spreadsheet", "replies.csv --dry-run", withDir(savedReplyImport().run)},
 			{"replies export", "[FILE]", "export shared saved replies as CSV", "replies.csv", withName(fileArg, savedReplyExport)},
-			{"replies undo", "", "undo the last import of saved replies (within 24 hours)", "", withDir(savedReplyImport().undo)},
+			{"replies undo", "", "undo the last import of saved replies (within 24 hours)", "", withDir(plain(savedReplyImport().undo))},
 
 			{name: "chats", summary: "import chats and tickets from another system"},
 			{"chats import", "FILE", "import chats or tickets from a spreadsheet", "chats.csv --dry-run", withDir(chatsImport().run)},
-			{"chats undo", "", "undo the last chat or ticket import (within 24 hours)", "", withDir(chatsImport().undo)},
+			{"chats undo", "", "undo the last chat or ticket import (within 24 hours)", "", withDir(plain(chatsImport().undo))},
 
 			{name: "questions", summary: "import desk and phone questions from another system"},
 			{"questions import", "FILE", "import a LibAnswers Reference Analytics export or a similar table", "transactions.csv --dry-run", withDir(questionsImport().run)},
-			{"questions undo", "", "undo the last import of questions (within 24 hours)", "", withDir(questionsImport().undo)},
+			{"questions undo", "", "undo the last import of questions (within 24 hours)", "", withDir(plain(questionsImport().undo))},
 
 			{name: "patrons", summary: "manage the patron directory"},
 			{"patrons import", "FILE", "replace the patron directory from a spreadsheet", "patrons.csv --dry-run", withDir(patronsImport().run)},
@@ -135,9 +138,9 @@ func groups() []group {
 		}},
 		{"Settings and configuration", []command{
 			{"settings", "[NAME [VALUE]]", `list, describe or change desk-wide settings; "" restores the default`, "clock.claim_deadline 90", withDir(runSettings)},
-			{"config", "", "print every configuration key with its default and description", "| less", runConfig},
+			{"config", "", "print every configuration key with its default and description", "| less", plain(runConfig)},
 			{"check", "", "validate a configuration file", "-c desk/refdesk.toml", withDir(runCheck)},
-			{"reload", "", "reload the running node's configuration", "", withDir(runReload)},
+			{"reload", "", "reload the running node's configuration", "", withDir(plain(runReload))},
 		}},
 		{"Backups and privacy", []command{
 			{"backup", "TARGET", "write an encrypted backup of the running desk to a new directory", "/backups --keep 14", withDir(runBackup)},
@@ -152,7 +155,7 @@ func groups() []group {
 			{"clock confirm", "", "confirm the system clock, to resume deletion or set the desk's time back", "", withDir(clockConfirm)},
 		}},
 		{"Cluster", []command{
-			{"token", "", "print a one-time token for joining the cluster", "", withDir(runToken)},
+			{"token", "", "print a one-time token for joining the cluster", "", withDir(plain(runToken))},
 			{"join", "TOKEN DIR --id NODE --cluster ADDRESS", "add this machine to the cluster", "TOKEN desk --id n1 --cluster :7400 --address n1.desk.example:7400", runJoin},
 			{"leave", "", "remove a node from the cluster", "--node n2", withDir(runLeave)},
 			{"recover", "", "restart from a single node after a permanent loss of quorum", "-c desk/refdesk.toml", withDir(runRecover)},
@@ -162,31 +165,40 @@ func groups() []group {
 			{"search eval", "DIR", "score the search against the queries and relevance judgments in a directory", "questions --json", runSearchEval},
 			{"search model", "install|remove", "install or remove the optional model that improves FAQ suggestions", "install", withDir(runSearchModel)},
 			{"completion", "bash|zsh|fish", "print the completion script for a shell", "bash > /etc/bash_completion.d/refdesk", runCompletion},
-			{"man", "", "print the manual page", "| man -l -", runMan},
+			{"man", "", "print the manual page", "| man -l -", plain(runMan)},
 			{"version", "", "print the versions of refdesk, Go and dependencies", "--licences", runVersion},
 		}},
 	}
 }
 
+// plain declares a command that has no flags or arguments of its own.
+func plain(run func(ctx context.Context, in *invocation) error) declareFunc {
+	return func(in *invocation) action {
+		return func(ctx context.Context) error { return run(ctx, in) }
+	}
+}
+
 // withDir adds the flags --dir and -c to a command that talks to the node on this machine.
-func withDir(run runFunc) runFunc {
-	return func(ctx context.Context, in *invocation) error {
+func withDir(declare declareFunc) declareFunc {
+	return func(in *invocation) action {
 		in.nodeFlags()
-		return run(ctx, in)
+		run := declare(in)
+
+		return func(ctx context.Context) error {
+			in.selectNode(in.given("dir"), in.given("c"))
+			return run(ctx)
+		}
 	}
 }
 
 // namedFunc runs a command that has no flags of its own, with its one argument.
 type namedFunc func(ctx context.Context, in *invocation, name string) error
 
-// withName is withDir for a namedFunc. read parses the command line and returns the argument.
-func withName(read func(*invocation) (string, error), run namedFunc) runFunc {
-	return withDir(func(ctx context.Context, in *invocation) error {
-		name, err := read(in)
-		if err != nil {
-			return err
-		}
-		return run(ctx, in, name)
+// withName is withDir for a namedFunc. declareArg declares the argument.
+func withName(declareArg func(*invocation), run namedFunc) declareFunc {
+	return withDir(func(in *invocation) action {
+		declareArg(in)
+		return func(ctx context.Context) error { return run(ctx, in, in.arg()) }
 	})
 }
 
@@ -214,23 +226,4 @@ func lastWords(commands []command) (all []string) {
 		all = append(all, c.lastWord())
 	}
 	return all
-}
-
-// findCommand returns the command that args select, and the remaining arguments. Flags may precede
-// a subcommand. If the subcommand is missing or unknown, it returns the parent, whose run is nil.
-func findCommand(args []string) (c command, rest []string) {
-	for c.run == nil && len(args) > 0 {
-		children := subcommands(c.name)
-		names := lastWords(children)
-		i := slices.IndexFunc(args, func(a string) bool { return slices.Contains(names, a) })
-		leadingFlag := c.name != "" && strings.HasPrefix(args[0], "-")
-		if i < 0 || (i > 0 && !leadingFlag) {
-			break
-		}
-
-		c = children[slices.Index(names, args[i])]
-		args = slices.Concat(args[:i], args[i+1:])
-	}
-
-	return c, args
 }

@@ -10,9 +10,6 @@ import (
 )
 
 func runConfig(_ context.Context, in *invocation) error {
-	if _, err := in.arguments(0, unexpectedArg); err != nil {
-		return err
-	}
 	_, err := io.WriteString(in.stdout, config.Sample())
 	return err
 }

@@ -17,7 +17,7 @@ import (
 	"refdesk/cmd/internal/shell"
 )
 
-func runDemo(ctx context.Context, in *invocation) error {
+func runDemo(in *invocation) action {
 	o := demo.Defaults()
 	f := in.flags
 	f.StringVar(&o.Dir, "dir", o.Dir, "directory for the demo's data, reused on the next start")
@@ -40,22 +40,21 @@ func runDemo(ctx context.Context, in *invocation) error {
 		})
 	in.listFlag(&o.Set, "set", "set a configuration key, as `KEY=VALUE`; may be repeated")
 	asJSON := f.Bool("json", false, "print one line of JSON when ready")
-	if _, err := in.arguments(0, unexpectedArg); err != nil {
-		return err
-	}
 
-	o.Log = in.stderr
-	err := demo.Run(ctx, o, func(d demo.Desk) error {
-		if *asJSON {
-			return in.printJSON(d)
+	return func(ctx context.Context) error {
+		o.Log = in.stderr
+		err := demo.Run(ctx, o, func(d demo.Desk) error {
+			if *asJSON {
+				return in.printJSON(d)
+			}
+			_, err := fmt.Fprint(in.stdout, d.Welcome())
+			return err
+		})
+		if conflict, ok := errors.AsType[*demo.ConflictError](err); ok {
+			return fmt.Errorf("%w; start the demo with: %s", err, demoCommand(replaceFlags(in.allArgs, conflict.Flags)))
 		}
-		_, err := fmt.Fprint(in.stdout, d.Welcome())
 		return err
-	})
-	if conflict, ok := errors.AsType[*demo.ConflictError](err); ok {
-		return fmt.Errorf("%w; start the demo with: %s", err, demoCommand(replaceFlags(in.allArgs, conflict.Flags)))
 	}
-	return err
 }
 
 // replaceFlags appends flags to args, and drops the arguments that they supersede.

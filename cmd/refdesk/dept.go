@@ -16,7 +16,7 @@ import (
 )
 
 // deptSet creates a department or updates the fields given as flags.
-func deptSet(ctx context.Context, in *invocation) error {
+func deptSet(in *invocation) action {
 	zoneUsage := "time zone of the department, such as Europe/Dublin"
 	if in.verb == "add" {
 		zoneUsage += " (default: that of the default department, or else of this machine)"
@@ -81,84 +81,86 @@ func deptSet(ctx context.Context, in *invocation) error {
 		tagRenames = renameTagFlag(f)
 	}
 
-	id, err := nameArg(in)
-	if err != nil {
-		return err
-	}
+	nameArg(in)
 
-	d.ID, d.Name = id, id
-	if in.verb == "set" {
-		if err := renameTags(ctx, in, id, *tagRenames); err != nil {
+	return func(ctx context.Context) error {
+		id := in.arg()
+		d.ID, d.Name = id, id
+		if in.verb == "set" {
+			if err := renameTags(ctx, in, id, *tagRenames); err != nil {
+				return err
+			}
+			if err := in.call(ctx, "department get", id, &d); err != nil {
+				return err
+			}
+		}
+
+		wasDefault := d.Default
+		hadTags := len(d.Tags) > 0
+		wasUntagged := d.TagOptional
+		storedHours = d.Hours
+		if err := in.applyFlags(); err != nil {
 			return err
 		}
-		if err := in.call(ctx, "department get", id, &d); err != nil {
+		if hoursErr != nil {
+			return usagef("--hours: %w", hoursErr)
+		}
+		if in.verb == "add" {
+			if err := defaultFirstZone(ctx, in, &d); err != nil {
+				return err
+			}
+		}
+		if err := setOutageEnd(in, &d, *outageEnd); err != nil {
 			return err
 		}
-	}
 
-	wasDefault := d.Default
-	hadTags := len(d.Tags) > 0
-	wasUntagged := d.TagOptional
-	storedHours = d.Hours
-	in.applyFlags()
-	if hoursErr != nil {
-		return usagef("--hours: %w", hoursErr)
-	}
-	if in.verb == "add" {
-		if err := defaultFirstZone(ctx, in, &d); err != nil {
-			return err
+		switch {
+		case in.given("require-tag"):
+			d.TagOptional = !*requireTag
+		case in.verb == "add":
+			d.TagOptional = len(d.Tags) == 0
+		case !hadTags && len(d.Tags) > 0:
+			d.TagOptional = false
 		}
-	}
-	if err := setOutageEnd(in, &d, *outageEnd); err != nil {
-		return err
-	}
 
-	switch {
-	case in.given("require-tag"):
-		d.TagOptional = !*requireTag
-	case in.verb == "add":
-		d.TagOptional = len(d.Tags) == 0
-	case !hadTags && len(d.Tags) > 0:
-		d.TagOptional = false
-	}
+		separated := wording.SeparatedTags(d.RelistedTags())
+		if err := in.call(ctx, "department "+in.verb, d, &d); err != nil {
+			return skipExisting(*ifNotExists, id, err)
+		}
+		if separated != "" {
+			fmt.Fprintln(in.stderr, separated)
+		}
 
-	separated := wording.SeparatedTags(d.RelistedTags())
-	if err := in.call(ctx, "department "+in.verb, d, &d); err != nil {
-		return skipExisting(*ifNotExists, id, err)
+		if d.TicketsOnly && d.NoForm {
+			fmt.Fprintf(in.stdout, "%s (%s) takes tickets only. Its form is turned off.\n", d.Name, d.ID)
+		} else if d.TicketsOnly {
+			fmt.Fprintf(in.stdout, "%s (%s) takes tickets only. Its form is at /form/%s.\n", d.Name, d.ID, d.ID)
+		} else {
+			fmt.Fprintf(in.stdout, "%s (%s) is open: %s, %s.\n", d.Name, d.ID, rota.FormatHours(d.Hours), d.TimeZone)
+		}
+		if in.verb == "add" && !in.given("hours") && !d.TicketsOnly {
+			fmt.Fprintln(in.stderr, "The department stays closed until you set --hours with refdesk dept set.")
+		}
+		if in.given("close-after") && d.NeverClose {
+			fmt.Fprintln(in.stdout, "Answered tickets keep names and email addresses until staff close them.")
+		} else if in.given("close-after") {
+			fmt.Fprintf(in.stdout, "Answered tickets are closed after %s.\n", wording.Count(int(d.CloseAfter), "day"))
+		}
+		if d.OutageNotice != "" && d.OutageUntil != 0 {
+			end := d.OutageUntil.Std().In(rota.Zone(&d))
+			fmt.Fprintf(in.stdout, "The outage notice is shown until %s.\n", end.Format("2 January 2006, 15:04"))
+		}
+		if wasUntagged && !d.TagOptional {
+			fmt.Fprintln(in.stderr, "Staff must now tag a chat to close it. To make tags optional, use --require-tag=false.")
+		}
+		for _, warning := range hoursWarnings {
+			fmt.Fprintln(in.stderr, warning)
+		}
+		if wasDefault && !d.Default {
+			fmt.Fprintln(in.stderr, "Set --default on another department: it is needed for patrons who don't choose one and for staff added without one.")
+		}
+		return nil
 	}
-	if separated != "" {
-		fmt.Fprintln(in.stderr, separated)
-	}
-
-	if d.TicketsOnly && d.NoForm {
-		fmt.Fprintf(in.stdout, "%s (%s) takes tickets only. Its form is turned off.\n", d.Name, d.ID)
-	} else if d.TicketsOnly {
-		fmt.Fprintf(in.stdout, "%s (%s) takes tickets only. Its form is at /form/%s.\n", d.Name, d.ID, d.ID)
-	} else {
-		fmt.Fprintf(in.stdout, "%s (%s) is open: %s, %s.\n", d.Name, d.ID, rota.FormatHours(d.Hours), d.TimeZone)
-	}
-	if in.verb == "add" && !in.given("hours") && !d.TicketsOnly {
-		fmt.Fprintln(in.stderr, "The department stays closed until you set --hours with refdesk dept set.")
-	}
-	if in.given("close-after") && d.NeverClose {
-		fmt.Fprintln(in.stdout, "Answered tickets keep names and email addresses until staff close them.")
-	} else if in.given("close-after") {
-		fmt.Fprintf(in.stdout, "Answered tickets are closed after %s.\n", wording.Count(int(d.CloseAfter), "day"))
-	}
-	if d.OutageNotice != "" && d.OutageUntil != 0 {
-		end := d.OutageUntil.Std().In(rota.Zone(&d))
-		fmt.Fprintf(in.stdout, "The outage notice is shown until %s.\n", end.Format("2 January 2006, 15:04"))
-	}
-	if wasUntagged && !d.TagOptional {
-		fmt.Fprintln(in.stderr, "Staff must now tag a chat to close it. To make tags optional, use --require-tag=false.")
-	}
-	for _, warning := range hoursWarnings {
-		fmt.Fprintln(in.stderr, warning)
-	}
-	if wasDefault && !d.Default {
-		fmt.Fprintln(in.stderr, "Set --default on another department: it is needed for patrons who don't choose one and for staff added without one.")
-	}
-	return nil
 }
 
 // deptLifecycle archives, unarchives or deletes a department.
@@ -172,28 +174,27 @@ func deptLifecycle(ctx context.Context, in *invocation, id string) error {
 	return nil
 }
 
-func deptList(ctx context.Context, in *invocation) error {
+func deptList(in *invocation) action {
 	asJSON := in.jsonFlag()
-	if _, err := in.arguments(0, unexpectedArg); err != nil {
-		return err
-	}
 
-	var all []adminapi.DepartmentResult
-	if err := in.call(ctx, "department list", nil, &all); err != nil {
-		return err
-	}
-	if *asJSON {
-		return in.printJSON(jsonList(all, departmentJSON))
-	}
-
-	w := in.table("ID\tNAME\tSTATE\tWAITING\tANSWERED BY\tHOURS\tCLOSED BECAUSE")
-	for _, d := range all {
-		id := d.ID
-		if d.Default {
-			id += " (default)"
+	return func(ctx context.Context) error {
+		var all []adminapi.DepartmentResult
+		if err := in.call(ctx, "department list", nil, &all); err != nil {
+			return err
 		}
-		fmt.Fprintf(w, "%s\t%s\t%s\t%d\t%s\t%s %s\t%s\n", id, d.Name, d.State, d.Waiting,
-			strings.Join(d.AnsweredBy, " "), rota.FormatHours(d.Hours), d.TimeZone, d.Reason)
+		if *asJSON {
+			return in.printJSON(jsonList(all, departmentJSON))
+		}
+
+		w := in.table("ID\tNAME\tSTATE\tWAITING\tANSWERED BY\tHOURS\tCLOSED BECAUSE")
+		for _, d := range all {
+			id := d.ID
+			if d.Default {
+				id += " (default)"
+			}
+			fmt.Fprintf(w, "%s\t%s\t%s\t%d\t%s\t%s %s\t%s\n", id, d.Name, d.State, d.Waiting,
+				strings.Join(d.AnsweredBy, " "), rota.FormatHours(d.Hours), d.TimeZone, d.Reason)
+		}
+		return w.Flush()
 	}
-	return w.Flush()
 }

@@ -8,7 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"refdesk/cluster/desk"
@@ -16,7 +15,7 @@ import (
 )
 
 // deptField adds a custom field, or changes the settings given as flags.
-func deptField(ctx context.Context, in *invocation) error {
+func deptField(in *invocation) action {
 	var c adminapi.FieldArgs
 	f := in.flags
 	f.BoolVar(&c.ReadScale, "read-scale", false, "add the READ scale (1 to 6); omit FIELD")
@@ -32,11 +31,7 @@ func deptField(ctx context.Context, in *invocation) error {
 		c.Options = new(append([]string{}, splitCommas(s)...))
 		return nil
 	})
-	f.BoolFunc("required", "require a value to close a chat or, for a pre-chat question, to start one", func(s string) error {
-		required, err := strconv.ParseBool(s)
-		c.Required = &required
-		return err
-	})
+	f.optionalBool(&c.Required, "required", "require a value to close a chat or, for a pre-chat question, to start one")
 	f.Func("rename", "rename an option and keep its counts, as `OLD=NEW`; may be repeated", func(s string) error {
 		was, now, _ := strings.Cut(s, "=")
 		if strings.TrimSpace(now) == "" {
@@ -45,11 +40,7 @@ func deptField(ctx context.Context, in *invocation) error {
 		c.Renamed = append(c.Renamed, desk.FormerChoice{Was: was, Now: now})
 		return nil
 	})
-	f.BoolFunc("multiline", "let patrons answer in several lines", func(s string) error {
-		multiline, err := strconv.ParseBool(s)
-		c.Multiline = &multiline
-		return err
-	})
+	f.optionalBool(&c.Multiline, "multiline", "let patrons answer in several lines")
 	f.Func("holds-name", "whether retention masks the value as a person's name; `CHOICE` is yes, no or auto", func(s string) error {
 		c.HoldsName = new(desk.PersonNameFlag(strings.ToLower(s)))
 		if *c.HoldsName == "auto" {
@@ -72,50 +63,50 @@ func deptField(ctx context.Context, in *invocation) error {
 	f.StringVar(&route.Assignee, "assign", "", "with --route: the `ACCOUNT` that it is assigned to")
 	f.StringVar(&route.Tag, "tag", "", "with --route: the `TAG` that it gets")
 
-	args, err := in.arguments(2, unexpectedArg)
-	if err != nil {
-		return err
-	}
-	if len(args) == 0 || c.ReadScale != (len(args) == 1) {
-		return usagef("specify a department, and either a field or --read-scale")
-	}
+	in.arguments(2, unexpectedArg)
 
-	if route.Option != "" {
-		c.Routes = []desk.OptionRoute{route}
-		for _, name := range []string{"to", "assign", "tag"} {
-			in.ignoresEmpty[name] = false // the whole route is replaced
+	return func(ctx context.Context) error {
+		if len(in.args) == 0 || c.ReadScale != (len(in.args) == 1) {
+			return usagef("specify a department, and either a field or --read-scale")
 		}
-	} else if !route.IsEmpty() {
-		return usagef("--to, --assign and --tag need --route OPTION")
-	}
 
-	c.Department = args[0]
-	if !c.ReadScale {
-		c.Name = args[1]
-	}
+		if route.Option != "" {
+			c.Routes = []desk.OptionRoute{route}
+			for _, name := range []string{"to", "assign", "tag"} {
+				in.ignoresEmpty[name] = false // the whole route is replaced
+			}
+		} else if !route.IsEmpty() {
+			return usagef("--to, --assign and --tag need --route OPTION")
+		}
 
-	var d desk.Department
-	if err := in.call(ctx, "department field", c, &d); err != nil {
-		return err
+		c.Department = in.args[0]
+		if !c.ReadScale {
+			c.Name = in.args[1]
+		}
+
+		var d desk.Department
+		if err := in.call(ctx, "department field", c, &d); err != nil {
+			return err
+		}
+		return printFields(in, &d)
 	}
-	return printFields(in, &d)
 }
 
-func deptFields(ctx context.Context, in *invocation) error {
+func deptFields(in *invocation) action {
 	asJSON := in.jsonFlag()
-	id, err := nameArg(in)
-	if err != nil {
-		return err
-	}
+	nameArg(in)
 
-	var d desk.Department
-	if err := in.call(ctx, "department get", id, &d); err != nil {
-		return err
+	return func(ctx context.Context) error {
+		id := in.arg()
+		var d desk.Department
+		if err := in.call(ctx, "department get", id, &d); err != nil {
+			return err
+		}
+		if *asJSON {
+			return in.printJSON(object{"fields": jsonList(d.Fields, fieldJSON), "questions": jsonList(d.Questions, fieldJSON)})
+		}
+		return printFields(in, &d)
 	}
-	if *asJSON {
-		return in.printJSON(object{"fields": jsonList(d.Fields, fieldJSON), "questions": jsonList(d.Questions, fieldJSON)})
-	}
-	return printFields(in, &d)
 }
 
 func printFields(in *invocation, d *desk.Department) error {

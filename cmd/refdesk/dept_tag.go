@@ -5,7 +5,6 @@ package main
 import (
 	"context"
 	"errors"
-	"flag"
 	"fmt"
 	"strings"
 
@@ -13,7 +12,7 @@ import (
 )
 
 // renameTagFlag defines --rename-tag, and returns where its values are collected.
-func renameTagFlag(f *flag.FlagSet) *[]adminapi.TagRenameArgs {
+func renameTagFlag(f *flagSet) *[]adminapi.TagRenameArgs {
 	var renames []adminapi.TagRenameArgs
 	f.Func("rename-tag", "rename a tag, or merge it into another, in past periods too, as `OLD=NEW`; may be repeated", func(s string) error {
 		was, now, _ := strings.Cut(s, "=")

@@ -3,15 +3,13 @@
 package main
 
 import (
-	"flag"
-
 	"refdesk/cluster/desk"
 	"refdesk/cmd/internal/node/adminapi"
 )
 
 // textFlags defines the flags for what a department tells its patrons. It returns the value of
 // --outage-until, for setOutageEnd.
-func textFlags(f *flag.FlagSet, d *desk.Department) (outageEnd *string) {
+func textFlags(f *flagSet, d *desk.Department) (outageEnd *string) {
 	f.StringVar(&d.OutageNotice, "outage-notice", "", "`TEXT` shown to patrons whether chat is open or closed")
 	f.StringVar(&d.Greeting, "greeting", "", "`TEXT` shown while chat is open, and while a patron waits")
 	f.StringVar(&d.OfflineMessage, "offline-message", "", "`TEXT` shown while chat is closed")

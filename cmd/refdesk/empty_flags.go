@@ -3,9 +3,10 @@
 package main
 
 import (
-	"flag"
 	"fmt"
 	"strings"
+
+	"github.com/urfave/cli/v3"
 )
 
 // An empty string flag usually counts as omitted, because scripts pass unset variables. A command
@@ -14,25 +15,29 @@ import (
 // cleared reports whether a flag was given an empty value, which the command will act on.
 func (in *invocation) cleared(name string) bool {
 	in.ignoresEmpty[name] = false
-	return in.given(name) && in.flags.Lookup(name).Value.String() == ""
+	return in.given(name) && in.flags.lookup(name).Get() == ""
 }
 
 // warnOfEmptyFlags names the flags that were ignored because they are empty. A blank value counts
 // only if the command succeeded, since some commands reject it.
 func (in *invocation) warnOfEmptyFlags(succeeded bool) {
-	in.flags.Visit(func(f *flag.Flag) {
-		_, hasValue := f.Value.(flag.Getter) // false for a flag with its own parser
-		ignores, declared := in.ignoresEmpty[f.Name]
-		if !declared {
-			ignores = hasValue && f.DefValue == ""
+	for _, bound := range *in.flags {
+		f, isString := bound.Flag.(*cli.StringFlag) // false for a flag with its own parser
+		if !isString || !f.IsSet() {
+			continue
 		}
 
-		value := f.Value.String()
+		ignores, declared := in.ignoresEmpty[f.Name]
+		if !declared {
+			ignores = f.Value == ""
+		}
+
+		value := f.Get().(string)
 		if succeeded {
 			value = strings.TrimSpace(value)
 		}
 		if !ignores || value != "" {
-			return
+			continue
 		}
 
 		consequence := ""
@@ -40,5 +45,5 @@ func (in *invocation) warnOfEmptyFlags(succeeded bool) {
 			consequence = " The current value is kept."
 		}
 		fmt.Fprintf(in.stderr, "Warning: --%s is empty, so it was ignored.%s\n", f.Name, consequence)
-	})
+	}
 }

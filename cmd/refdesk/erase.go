@@ -16,7 +16,7 @@ import (
 
 // runErase permanently erases a chat, a ticket or a person's data, after showing a count and asking
 // for confirmation.
-func runErase(ctx context.Context, in *invocation) error {
+func runErase(in *invocation) action {
 	var a adminapi.EraseArgs
 	in.flags.Uint64Var(&a.Chat, "chat", 0, "erase the chat with this `NUMBER` and any tickets created from it")
 	in.flags.Uint64Var(&a.Ticket, "ticket", 0, "erase the ticket with this `NUMBER` and the chat it was created from")
@@ -29,71 +29,70 @@ func runErase(ctx context.Context, in *invocation) error {
 	asJSON := in.flags.Bool("json", false, "print JSON")
 	in.flags.BoolVar(&a.Wait, "wait", false, "also wait for nodes that are down")
 	in.quietFlag()
-	if _, err := in.arguments(0, unexpectedArg); err != nil {
-		return err
-	}
 
-	if *list {
-		return listErasures(ctx, in, *asJSON)
-	}
-	if err := checkEraseTarget(a); err != nil {
-		return err
-	}
-
-	found, err := runJob[adminapi.ErasePreview](ctx, in, "erase count", a)
-	if err != nil {
-		return err
-	}
-	if len(found.Kept) > 0 {
-		fmt.Fprintf(in.stderr, "The following are kept. Review them, and redact or erase any that concern this person:\n- %s\n",
-			strings.Join(found.Kept, "\n- "))
-	}
-	if found.Warning != "" {
-		fmt.Fprintln(in.stderr, found.Warning)
-	}
-	if found.IsEmpty() {
-		return errors.New("there is nothing to erase: no data matches, or it has already been erased")
-	}
-
-	if !*yes {
-		// The matches identify the person, so they stay out of a script's log.
-		if len(found.Matches) > 0 {
-			fmt.Fprintf(in.stderr, "The marked text will be removed from other people's conversations:\n- %s\n",
-				strings.Join(found.Matches, "\n- "))
+	return func(ctx context.Context) error {
+		if *list {
+			return listErasures(ctx, in, *asJSON)
 		}
-		if found.Unshown != "" {
-			fmt.Fprintln(in.stderr, found.Unshown)
+		if err := checkEraseTarget(a); err != nil {
+			return err
 		}
 
-		what := formatTally(found.EraseTally)
-		if found.InLog {
-			what = "log entries left by rejected requests or earlier versions of a record"
+		found, err := runJob[adminapi.ErasePreview](ctx, in, "erase count", a)
+		if err != nil {
+			return err
 		}
+		if len(found.Kept) > 0 {
+			fmt.Fprintf(in.stderr, "The following are kept. Review them, and redact or erase any that concern this person:\n- %s\n",
+				strings.Join(found.Kept, "\n- "))
+		}
+		if found.Warning != "" {
+			fmt.Fprintln(in.stderr, found.Warning)
+		}
+		if found.IsEmpty() {
+			return errors.New("there is nothing to erase: no data matches, or it has already been erased")
+		}
+
+		if !*yes {
+			// The matches identify the person, so they stay out of a script's log.
+			if len(found.Matches) > 0 {
+				fmt.Fprintf(in.stderr, "The marked text will be removed from other people's conversations:\n- %s\n",
+					strings.Join(found.Matches, "\n- "))
+			}
+			if found.Unshown != "" {
+				fmt.Fprintln(in.stderr, found.Unshown)
+			}
+
+			what := formatTally(found.EraseTally)
+			if found.InLog {
+				what = "log entries left by rejected requests or earlier versions of a record"
+			}
+			if found.Uploads != "" {
+				what += ". It discards " + found.Uploads
+			}
+			if found.Mentions > 0 {
+				what += ". Other people's original emails are deleted if they may mention the person"
+			}
+			if !in.confirmed("This permanently removes: " + what + ".") {
+				return errors.New("nothing was erased")
+			}
+		}
+
+		r, err := runJob[adminapi.ErasureResult](ctx, in, "erase", a)
+		if err != nil {
+			return err
+		}
+
+		if *asJSON {
+			return in.printJSON(r)
+		}
+
 		if found.Uploads != "" {
-			what += ". It discards " + found.Uploads
+			fmt.Fprintf(in.stdout, "Discarded %s.\n", found.Uploads)
 		}
-		if found.Mentions > 0 {
-			what += ". Other people's original emails are deleted if they may mention the person"
-		}
-		if !in.confirmed("This permanently removes: " + what + ".") {
-			return errors.New("nothing was erased")
-		}
+		printErasure(in.stdout, r)
+		return nil
 	}
-
-	r, err := runJob[adminapi.ErasureResult](ctx, in, "erase", a)
-	if err != nil {
-		return err
-	}
-
-	if *asJSON {
-		return in.printJSON(r)
-	}
-
-	if found.Uploads != "" {
-		fmt.Fprintf(in.stdout, "Discarded %s.\n", found.Uploads)
-	}
-	printErasure(in.stdout, r)
-	return nil
 }
 
 // checkEraseTarget requires exactly one of a chat, a ticket and a person.
@@ -122,9 +121,10 @@ func formatTally(t adminapi.EraseTally) string {
 		{t.Messages, "message", "messages"},
 		{t.Tickets, "ticket", "tickets"},
 		{t.Entries, "ticket entry", "ticket entries"},
-		{t.Mails, "email to the person", "emails to the person"},
+		{t.Mails, "outgoing email", "outgoing emails"},
 		{t.Files, "file", "files"},
 		{t.Mentions, "mention elsewhere", "mentions elsewhere"},
+		{t.EmailRules, "email rule", "email rules"},
 	} {
 		switch p.n {
 		case 0:

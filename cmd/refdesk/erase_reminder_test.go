@@ -27,3 +27,10 @@ func TestErasureMentionsKeptFAQText(t *testing.T) {
 		}
 	}
 }
+
+// The count includes notifications to staff and forwards to other teams.
+func TestErasureTallyNamesNoRecipient(t *testing.T) {
+	if got, want := formatTally(adminapi.EraseTally{Mails: 2}), "2 outgoing emails"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

@@ -13,33 +13,33 @@ import (
 )
 
 // runExport exports a person's data from the local node.
-func runExport(ctx context.Context, in *invocation) error {
+func runExport(in *invocation) action {
 	person := in.flags.String("person", "", "the person's email `ADDRESS` or phone number")
 	in.quietFlag()
-	names, err := in.arguments(1, unexpectedArg)
-	if err != nil {
-		return err
-	}
-	if *person == "" || len(names) == 0 {
-		return usagef("specify the person and the output file: refdesk export --person ada@library.example ada.zip")
-	}
+	in.arguments(1, unexpectedArg)
 
-	r, err := adminapi.ExportPerson(ctx, in.dir, *person, names[0], in.progress.update)
-	in.progress.end()
-	if err != nil {
-		return err
-	}
-	if r.Chats+r.Tickets+r.Directory == 0 {
-		return errors.New("no chat, ticket or patron directory entry has that email address or international phone number")
-	}
+	return func(ctx context.Context) error {
+		if *person == "" || len(in.args) == 0 {
+			return usagef("specify the person and the output file: refdesk export --person ada@library.example ada.zip")
+		}
 
-	fmt.Fprintf(in.stdout, "%s, and %s of the patron directory. Review the archive before sharing it: it may name other people.\n",
-		summarizeArchive(in, names[0], r), wording.CountPlain(r.Directory, "row"))
-	if len(r.Review) > 0 {
-		fmt.Fprintf(in.stderr, "The following may be about another patron. "+
-			"Review them, and release only what concerns this person:\n- %s\n", strings.Join(r.Review, "\n- "))
+		r, err := adminapi.ExportPerson(ctx, in.dir, *person, in.args[0], in.progress.update)
+		in.progress.end()
+		if err != nil {
+			return err
+		}
+		if r.Chats+r.Tickets+r.Directory == 0 {
+			return errors.New("no chat, ticket or patron directory entry has that email address or international phone number")
+		}
+
+		fmt.Fprintf(in.stdout, "%s, and %s of the patron directory. Review the archive before sharing it: it may name other people.\n",
+			summarizeArchive(in, in.args[0], r), wording.CountPlain(r.Directory, "row"))
+		if len(r.Review) > 0 {
+			fmt.Fprintf(in.stderr, "The following may be about another patron. "+
+				"Review them, and release only what concerns this person:\n- %s\n", strings.Join(r.Review, "\n- "))
+		}
+		return nil
 	}
-	return nil
 }
 
 // summarizeArchive warns about missing files and returns a summary of the archive's contents.

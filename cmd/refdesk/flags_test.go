@@ -4,15 +4,19 @@ package main
 
 import (
 	"bytes"
+	"context"
+	"io"
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/urfave/cli/v3"
 )
 
 func TestCommandsHaveAutomationFlags(t *testing.T) {
 	for _, c := range everyCommand() {
 		want := map[string]string{"list": "--json", "add": "--if-not-exists"}[c.lastWord()]
-		if want != "" && !slices.ContainsFunc(c.options(), func(o option) bool { return o.name == want }) {
+		if want != "" && !slices.ContainsFunc(c.Options(), func(o option) bool { return o.Name == want }) {
 			t.Errorf("%s has no %s", c.name, want)
 		}
 	}
@@ -105,5 +109,31 @@ func TestStrayArgumentsAreUsageErrors(t *testing.T) {
 		if want := `unexpected argument "stray"`; code != 2 || !strings.Contains(out.String(), want) {
 			t.Errorf("%s: got exit %d and %.200q, want 2 and %q", line, code, out.String(), want)
 		}
+	}
+}
+
+func TestFlagValuesArriveUnchanged(t *testing.T) {
+	var text string
+	var list, arguments []string
+	c := command{name: "probe", declare: func(in *invocation) action {
+		in.flags.StringVar(&text, "text", "default", "")
+		in.listFlag(&list, "list", "")
+		in.arguments(4, unexpectedArg)
+		return func(context.Context) error {
+			arguments = in.args
+			return nil
+		}
+	}}
+
+	root := newTree(io.Discard, io.Discard)
+	root.Commands = []*cli.Command{newCommand(c, io.Discard, io.Discard)}
+	line := []string{"refdesk", "probe", "help", "--list", " a, b ", "", "-list=", "--text", "", "--list", "-h", "-", "--", "--text"}
+	if err := root.Run(t.Context(), line); err != nil {
+		t.Fatal(err)
+	}
+
+	got := slices.Concat([]string{text}, list, arguments)
+	if want := []string{"", " a, b ", "", "-h", "help", "", "-", "--text"}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }

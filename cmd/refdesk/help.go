@@ -4,12 +4,10 @@ package main
 
 import (
 	"cmp"
-	"context"
-	"flag"
-	"fmt"
-	"io"
 	"strings"
 	"unicode/utf8"
+
+	"github.com/urfave/cli/v3"
 
 	"refdesk/gateway/wording"
 )
@@ -17,48 +15,110 @@ import (
 // helpWidth is the maximum line width of the help.
 const helpWidth = 100
 
-// printHelp prints a command's usage or its subcommands. The zero command prints the overview.
-func printHelp(w io.Writer, c command) {
-	switch {
-	case c.name == "":
-		printOverview(w)
-	case c.run == nil:
-		fmt.Fprintf(w, "Usage: refdesk %s SUBCOMMAND …\n\n%s\n\n", c.name, c.description())
-		for _, sub := range subcommands(c.name) {
-			fmt.Fprintf(w, "  %-9s %s\n  %9s   %s\n", sub.lastWord(), sub.summary, "", sub.exampleLine())
-		}
-		fmt.Fprintf(w, "\nFor a subcommand's arguments and flags: refdesk help %s SUBCOMMAND\n", c.name)
-	default:
-		fmt.Fprintf(w, "Usage: refdesk %s\n\n%s\n\nExample:\n  %s\n", c.synopsis(), c.description(), c.exampleLine())
-		for i, o := range c.options() {
-			if i == 0 {
-				fmt.Fprint(w, "\nFlags:\n")
-			}
-			fmt.Fprintf(w, "  %s\n%s\n", strings.TrimSpace(o.name+" "+o.value), wrapIndented(o.usage))
-		}
-	}
+// The help templates get a *cli.Command, whose Metadata.help is a commandHelp.
+const (
+	overviewTemplate = `refdesk: a live-chat desk for libraries
+
+Usage: refdesk COMMAND …
+{{$group := ""}}{{range .VisibleCommands}}{{if ne .Category $group}}{{$group = .Category}}
+{{$group}}:
+{{end}}  {{printf "%-11s" .Name}} {{.Usage}}
+{{end}}
+To learn more about a command: refdesk help COMMAND
+New here? Start with: refdesk demo
+
+The manual is under Help on the staff pages, and in {{.Metadata.help.Manual}}
+`
+
+	subcommandsTemplate = `Usage: {{.FullName}} SUBCOMMAND …
+
+{{.Metadata.help.Description}}
+
+{{range .VisibleCommands}}  {{printf "%-9s" .Name}} {{.Usage}}
+              {{.Metadata.help.Example}}
+{{end}}
+For a subcommand's arguments and flags: refdesk help {{.Name}} SUBCOMMAND
+`
+
+	commandTemplate = `{{with .Metadata.help}}Usage: refdesk {{.Synopsis}}
+
+{{.Description}}
+
+Example:
+  {{.Example}}
+{{with .Options}}
+Flags:
+{{range .}}  {{.Name}}{{with .Value}} {{.}}{{end}}
+{{.WrappedUsage}}
+{{end}}{{end}}{{end}}`
+)
+
+// commandHelp describes a command for the help templates and the man page.
+type commandHelp struct {
+	command
+	flags *flagSet
 }
 
-func printOverview(w io.Writer) {
-	fmt.Fprint(w, "refdesk: a live-chat desk for libraries\n\nUsage: refdesk COMMAND …\n")
-	for _, g := range groups() {
-		fmt.Fprintf(w, "\n%s:\n", g.title)
-		for _, c := range g.commands {
-			if c.parent() == "" {
-				fmt.Fprintf(w, "  %-11s %s\n", c.name, c.summary)
-			}
-		}
-	}
+func helpOf(cmd *cli.Command) commandHelp { return cmd.Metadata["help"].(commandHelp) }
 
-	fmt.Fprint(w, "\nTo learn more about a command: refdesk help COMMAND\nNew here? Start with: refdesk demo\n")
-	fmt.Fprintf(w, "\nThe manual is under Help on the staff pages, and in %s\n", cmp.Or(manualDir(), "the source code's docs directory"))
+// Manual says where the manual's files are.
+func (commandHelp) Manual() string { return cmp.Or(manualDir(), "the source code's docs directory") }
+
+// Description returns the summary as a sentence.
+func (h commandHelp) Description() string { return wording.Capitalize(h.summary) + "." }
+
+// Example returns a complete command line.
+func (h commandHelp) Example() string {
+	return strings.TrimSpace("refdesk " + h.name + " " + h.example)
 }
 
-// wrapIndented indents text and wraps it at helpWidth.
-func wrapIndented(text string) string {
+// Synopsis returns the command's name followed by its argument syntax.
+func (h commandHelp) Synopsis() string {
+	s := strings.TrimSpace(h.name + " " + h.usage)
+	if len(*h.flags) > 0 {
+		s += " [FLAGS]"
+	}
+	return s
+}
+
+// option describes a flag.
+type option struct {
+	Name, Value, Usage string // Value is the placeholder; empty for a boolean flag
+}
+
+// placeholders maps a flag's type to the name that help shows for its value, unless its usage gives one in backquotes.
+var placeholders = map[string]string{"string": "TEXT", "int": "N", "uint": "N"}
+
+// Options describes the command's flags.
+func (h commandHelp) Options() (all []option) {
+	for _, f := range *h.flags {
+		doc := f.Flag.(cli.DocGenerationFlag)
+		o := option{Name: dashed(f.name()), Value: placeholders[doc.TypeName()], Usage: doc.GetUsage()}
+		if parts := strings.SplitN(o.Usage, "`", 3); len(parts) == 3 {
+			o.Value = strings.ToUpper(parts[1])
+			o.Usage = strings.Join(parts, "")
+		}
+		if text := doc.GetDefaultText(); text != "" {
+			o.Usage += " (default: " + text + ")"
+		}
+		all = append(all, o)
+	}
+	return all
+}
+
+// dashed returns a flag's name as it is typed.
+func dashed(name string) string {
+	if len(name) == 1 {
+		return "-" + name
+	}
+	return "--" + name
+}
+
+// WrappedUsage indents the usage and wraps it at helpWidth.
+func (o option) WrappedUsage() string {
 	const indent = "     "
 	done, line := "", indent
-	for word := range strings.FieldsSeq(text) {
+	for word := range strings.FieldsSeq(o.Usage) {
 		if utf8.RuneCountInString(line+" "+word) > helpWidth {
 			done += line + "\n"
 			line = indent
@@ -67,53 +127,4 @@ func wrapIndented(text string) string {
 	}
 
 	return done + line
-}
-
-func (c command) description() string { return wording.Capitalize(c.summary) + "." }
-
-func (c command) exampleLine() string {
-	return strings.TrimSpace("refdesk " + c.name + " " + c.example)
-}
-
-// synopsis returns the command's name followed by its argument syntax.
-func (c command) synopsis() string {
-	s := strings.TrimSpace(c.name + " " + c.usage)
-	if len(c.options()) > 0 {
-		s += " [FLAGS]"
-	}
-	return s
-}
-
-// option describes a flag.
-type option struct {
-	name, value, usage string // value is the placeholder; empty for a boolean flag
-}
-
-// options returns a command's flags. It discovers them by running the command with -h.
-func (c command) options() (all []option) {
-	if c.run == nil {
-		return nil
-	}
-
-	in := newInvocation(c, []string{"-h"}, io.Discard, io.Discard)
-	_ = c.run(context.Background(), in) // always flag.ErrHelp, which a test checks
-	in.flags.VisitAll(func(f *flag.Flag) {
-		if f.Name == longConfigFlag {
-			return
-		}
-
-		o := option{name: "--" + f.Name}
-		if len(f.Name) == 1 {
-			o.name = "-" + f.Name
-		}
-
-		o.value, o.usage = flag.UnquoteUsage(f)
-		o.value = strings.ToUpper(strings.NewReplacer("string", "TEXT", "uint", "N", "int", "N").Replace(o.value))
-		if f.DefValue != "" && f.DefValue != "0" && f.DefValue != "0s" && f.DefValue != "false" {
-			o.usage += " (default: " + f.DefValue + ")"
-		}
-		all = append(all, o)
-	})
-
-	return all
 }

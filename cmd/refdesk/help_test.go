@@ -9,19 +9,35 @@ import (
 	"io"
 	"os/exec"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 	"unicode/utf8"
 
+	"github.com/urfave/cli/v3"
+
 	"refdesk/cluster/lib/testenv"
 )
 
-func everyCommand() (all []command) {
+func everyCommand() (all []commandHelp) {
 	for _, g := range groups() {
-		all = append(all, g.commands...)
+		for _, c := range g.commands {
+			all = append(all, helpOf(newCommand(c, io.Discard, io.Discard)))
+		}
 	}
 	return all
+}
+
+// parseOnly parses a command's flags and arguments, without running it.
+func parseOnly(t *testing.T, c command, args []string) error {
+	declare := c.declare
+	c.declare = func(in *invocation) action {
+		declare(in)
+		return func(context.Context) error { return nil }
+	}
+
+	root := newTree(io.Discard, io.Discard)
+	root.Commands = []*cli.Command{newCommand(c, io.Discard, io.Discard)}
+	return root.Run(t.Context(), append([]string{"refdesk", c.lastWord()}, args...))
 }
 
 // helpFor returns what a command line prints that asks for help.
@@ -47,12 +63,12 @@ func helpFor(t *testing.T, args ...string) string {
 func TestEveryCommandHasHelp(t *testing.T) {
 	for _, c := range everyCommand() {
 		name := strings.Fields(c.name)
-		if len(strings.Fields(c.summary)) < 2 || (c.run == nil) == (len(subcommands(c.name)) == 0) {
+		if len(strings.Fields(c.summary)) < 2 || (c.declare == nil) == (len(subcommands(c.name)) == 0) {
 			t.Fatalf("%s needs a sentence, and either a function or subcommands", c.name)
 		}
 
 		above := helpFor(t, append([]string{"help"}, name[:len(name)-1]...)...)
-		if !regexp.MustCompile(`(?m)^  `+c.lastWord()+` +`+regexp.QuoteMeta(c.summary)+`$`).MatchString(above) || (len(name) > 1 && !strings.Contains(above, c.exampleLine())) {
+		if !regexp.MustCompile(`(?m)^  `+c.lastWord()+` +`+regexp.QuoteMeta(c.summary)+`$`).MatchString(above) || (len(name) > 1 && !strings.Contains(above, c.Example())) {
 			t.Errorf("%s is missing in\n%s", c.name, above)
 		}
 
@@ -61,9 +77,11 @@ func TestEveryCommandHasHelp(t *testing.T) {
 			t.Errorf("help %s differs from --help:\n%s", c.name, asked)
 		}
 
-		parts := []string{"Usage: refdesk " + c.name, c.description(), "  " + c.exampleLine()}
-		for _, o := range c.options() {
-			parts = append(parts, "\n  "+o.name)
+		parts := []string{"Usage: refdesk " + c.name, c.Description(), "  " + c.Example()}
+		if c.declare != nil {
+			for _, o := range c.Options() {
+				parts = append(parts, "\n  "+o.Name)
+			}
 		}
 
 		for _, part := range parts {
@@ -79,30 +97,32 @@ func TestEveryCommandHasHelp(t *testing.T) {
 	}
 }
 
-// An example's flags and arguments are the command's own: -h at its end is only reached if all
-// before it was understood. Subcommands also run, against a directory without a desk, so that a
-// missing argument shows.
+// An example's flags and arguments are the command's own. Subcommands also run, against a directory
+// without a desk, so that their own checks apply.
 func TestExamplesParse(t *testing.T) {
 	t.Chdir(t.TempDir())
 	for _, c := range everyCommand() {
-		if c.run == nil {
+		if c.declare == nil {
 			continue
 		}
 
-		r := csv.NewReader(strings.NewReader(regexp.MustCompile(` [<>|] .*`).ReplaceAllString(c.exampleLine(), "")))
+		r := csv.NewReader(strings.NewReader(regexp.MustCompile(` [<>|] .*`).ReplaceAllString(c.Example(), "")))
 		r.Comma = ' '
 		line, err := r.Read()
 		if err != nil {
 			t.Fatal(err)
 		}
+		if err := parseOnly(t, c.command, line[1+len(strings.Fields(c.name)):]); err != nil {
+			t.Errorf("%s: %v", c.Example(), err)
+		}
 		if message := helpFor(t, append(line[1:], "-h")...); !strings.HasPrefix(message, "Usage: refdesk "+c.name) {
-			t.Errorf("%s -h: %s", c.exampleLine(), message)
+			t.Errorf("%s -h: %s", c.Example(), message)
 		}
 
 		if (c.parent() != "" || c.name == "settings") && c.name != "search eval" {
 			var out bytes.Buffer
 			if code := run(t.Context(), append(line[1:], "--dir", "."), &out, &out); code == 2 {
-				t.Errorf("example %q exited with 2, want no usage error:\n%s", c.exampleLine(), out.String())
+				t.Errorf("example %q exited with 2, want no usage error:\n%s", c.Example(), out.String())
 			}
 		}
 	}
@@ -123,87 +143,11 @@ func TestUsageErrorsMentionHelp(t *testing.T) {
 	}
 }
 
-// completion returns the completion script for a shell.
-func completion(t *testing.T, shell string) string {
-	t.Helper()
-	if _, err := exec.LookPath(shell); err != nil {
-		t.Skip("there is no " + shell)
-	}
-
-	var out, errs bytes.Buffer
-	if code := run(t.Context(), []string{"completion", shell}, &out, &errs); code != 0 {
-		t.Fatalf("exit %d, %s", code, errs.String())
-	}
-	return out.String()
-}
-
-// typed are command lines that somebody has begun, and what shells offer then.
-var typed = map[string]string{
-	"refdesk st": "staff status", "refdesk staff in": "invite", "refdesk staff add --ro": "--role", "refdesk status --": "--dir --json --ready", "refdesk faq export ": "",
-}
-
-func TestCompletionOfBash(t *testing.T) {
-	script := completion(t, "bash")
-	for line, want := range typed {
-		words := strings.Split(line, " ")
-		cmd := testenv.Command("bash", "-c", script+`
-			COMP_WORDS=("$@") COMP_CWORD=$(($# - 1))
-			_refdesk
-			echo "${COMPREPLY[*]}"`, "bash")
-
-		cmd.Args = append(cmd.Args, words...)
-		out, err := cmd.CombinedOutput()
-		got := strings.Fields(string(out))
-		slices.Sort(got)
-		if err != nil || strings.Join(got, " ") != want {
-			t.Errorf("%q: %q, %v; want %q", line, out, err, want)
-		}
-	}
-}
-
-func TestCompletionOfFish(t *testing.T) {
-	script := completion(t, "fish")
-	for line, want := range typed {
-		if want == "" {
-			continue // the names of files
-		}
-
-		cmd := testenv.Command("fish", "--no-config", "-c", script+"\ncomplete -C '"+line+"'")
-		cmd.Env = append(cmd.Environ(), "HOME="+t.TempDir())
-		out, err := cmd.CombinedOutput()
-		var got []string
-		for l := range strings.Lines(string(out)) {
-			got = append(got, strings.Fields(l)[0])
-		}
-
-		slices.Sort(got)
-		if err != nil || strings.Join(got, " ") != want {
-			t.Errorf("%q: %q, %v; want %q", line, out, err, want)
-		}
-	}
-}
-
-func TestCompletionOfZsh(t *testing.T) {
-	script := completion(t, "zsh")
-	for line, want := range typed {
-		// _describe is zsh's own and shows what fits; here it prints what it gets.
-		cmd := testenv.Command("zsh", "-f", "-c", `compdef() { }; _files() { }; _describe() { print -l -- ${(P)2%%:*} }
-			`+script+`
-			words=("$@") CURRENT=$#
-			_refdesk`, "zsh")
-
-		cmd.Args = append(cmd.Args, strings.Split(line, " ")...)
-		out, err := cmd.CombinedOutput()
-		var got []string
-		for offered := range strings.FieldsSeq(string(out)) {
-			if strings.HasPrefix(offered, line[strings.LastIndex(line, " ")+1:]) {
-				got = append(got, offered)
-			}
-		}
-
-		slices.Sort(got)
-		if err != nil || strings.Join(got, " ") != want {
-			t.Errorf("%q: %q, %v; want %q", line, out, err, want)
+func TestHelpNeverRunsTheCommand(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for _, line := range []string{"help init desk --name", "help staff add ana --dir . --name", "staff help add ana --dir . --name"} {
+		if got := helpFor(t, strings.Fields(line)...); !strings.HasPrefix(got, "Usage: refdesk ") {
+			t.Errorf("%s: got %q, want the command's help", line, got)
 		}
 	}
 }

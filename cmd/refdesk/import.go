@@ -39,9 +39,10 @@ type fileFlags struct {
 	grantsAccess bool // see importCommand.grantsAccess
 }
 
-// importFlags defines and parses the flags that all imports have. want describes the file for the
-// error message.
-func (in *invocation) importFlags(names sheet.Headings, want string) (f fileFlags, err error) {
+// importFlags defines the flags and the argument that all imports have, and returns a function that
+// reads them after parsing. want describes the file for the error message.
+func (in *invocation) importFlags(names sheet.Headings, want string) (read func() (fileFlags, error)) {
+	var f fileFlags
 	var columns, values, answers []string
 	in.flags.BoolVar(&f.dryRun, "dry-run", false, "show how the file is parsed and what would change, without importing it")
 	in.listFlag(&columns, "map",
@@ -55,121 +56,124 @@ func (in *invocation) importFlags(names sheet.Headings, want string) (f fileFlag
 	in.flags.BoolVar(&f.noInput, "no-input", false, "don't ask questions, even in a terminal")
 	in.flags.BoolVar(&f.strict, "strict", false, "fail without changing anything if a column or value is not mapped")
 	in.flags.BoolVar(&in.progress.quiet, "quiet", false, "don't show progress or ask questions")
-	f.name, err = fileArg(in)
-	if err != nil {
-		return f, err
-	}
+	fileArg(in)
 
-	f.names = names
-	f.mapping, err = newImportMapping(names, *saved, columns, values)
-	if err != nil {
-		return f, err
-	}
-	f.mapping.Encoding = cmp.Or(encoding, f.mapping.Encoding)
-	for _, answer := range answers {
-		if err := f.mapping.setAnswer(answer); err != nil {
+	return func() (_ fileFlags, err error) {
+		f.name = in.arg()
+		f.names = names
+		f.mapping, err = newImportMapping(names, *saved, columns, values)
+		if err != nil {
 			return f, err
 		}
+		f.mapping.Encoding = cmp.Or(encoding, f.mapping.Encoding)
+		for _, answer := range answers {
+			if err := f.mapping.setAnswer(answer); err != nil {
+				return f, err
+			}
+		}
+		if f.name == "" {
+			return f, usagef("specify the file to import: %s, or - for standard input", want)
+		}
+		return f, nil
 	}
-	if f.name == "" {
-		return f, usagef("specify the file to import: %s, or - for standard input", want)
-	}
-	return f, nil
 }
 
 // run imports a file into the desk on this machine. With --dry-run it only shows what would change.
-func (c importCommand) run(ctx context.Context, in *invocation) error {
+func (c importCommand) run(in *invocation) action {
 	a := adminapi.ImportArgs{Kind: c.kind}
 	check := func() error { return nil }
 	if c.flags != nil {
 		check = c.flags(in, &a)
 	}
+	readFlags := in.importFlags(adminapi.ImportHeadings(c.kind), c.fileHint)
 
-	f, err := in.importFlags(adminapi.ImportHeadings(c.kind), c.fileHint)
-	if err != nil {
-		return err
-	}
-	if err := check(); err != nil {
-		return err
-	}
-
-	data, err := c.readFile(f.name)
-	if err != nil {
-		return err
-	}
-	if err := in.importPrompter(f).settleEncoding(ctx, f.name, data, &f.mapping.Encoding); err != nil {
-		return err
-	}
-
-	var target adminapi.RotaResult
-	if c.kind == desk.ImportedRota {
-		if target, err = fetchRota(ctx, in, a.Department); err != nil {
+	return func(ctx context.Context) error {
+		f, err := readFlags()
+		if err != nil {
 			return err
 		}
-		a.Department = target.Department.ID
-	}
-
-	f.grantsAccess = c.grantsAccess()
-	a.Name = filepath.Base(f.name)
-	send := func(overrides sheet.Overrides, dryRun bool) (adminapi.ImportResult, error) {
-		defer in.progress.end()
-		a.Columns = overrides
-		a.Try = dryRun
-		r, err := adminapi.Import(ctx, in.dir, data, a, in.progress.update)
-		return r, addFlagHints(r.Report, err)
-	}
-
-	preview := func(overrides sheet.Overrides) (sheet.Report, error) {
-		r, err := send(overrides, true)
-		return r.Report, err
-	}
-	if err := in.settleMapping(ctx, f, preview); err != nil {
-		return err
-	}
-	if err := c.checkAccess(in, f, preview); err != nil {
-		return err
-	}
-
-	r, err := send(f.mapping.given(), f.dryRun)
-	if err != nil {
-		in.printReport(f, r.Report)
-		return fmt.Errorf("%s: %w", f.name, f.withMappingHint(explainInterrupt(err, c.kind), r.Report))
-	}
-
-	in.printReport(f, r.Report)
-	in.printColumnAdvice(f, r.Report, r.Undo)
-	if a.Holds == "" {
-		in.printKindAdvice(r)
-	}
-	if r.Access != "" {
-		fmt.Fprintln(in.stderr, r.Access)
-	}
-
-	if c.kind == desk.ImportedRota && r.Shifts == 0 {
-		return fmt.Errorf("%s has no future shifts for %s; nothing was changed (refdesk rota clear empties a rota)",
-			f.name, target.Department.Name)
-	}
-	if r.Rota != nil {
-		in.printRotaPreview(r.Rota)
-	}
-
-	fmt.Fprint(in.stdout, r.Summary)
-	switch {
-	case a.Try:
-		fmt.Fprint(in.stdout, " Nothing has been changed yet.")
-		if len(r.First) > 0 {
-			fmt.Fprint(in.stdout, " The first:\n", strings.Join(r.First, "\n"))
+		if err := check(); err != nil {
+			return err
 		}
-	case r.Changes > 0:
-		fmt.Fprint(in.stdout, c.afterNote)
-	}
 
-	if r.Undo {
-		fmt.Fprintf(in.stdout, " To undo the import within 24 hours: refdesk %s undo.", in.flags.Name())
-	}
+		data, err := c.readFile(f.name)
+		if err != nil {
+			return err
+		}
+		if err := in.importPrompter(f).settleEncoding(ctx, f.name, data, &f.mapping.Encoding); err != nil {
+			return err
+		}
 
-	fmt.Fprintln(in.stdout)
-	return nil
+		var target adminapi.RotaResult
+		if c.kind == desk.ImportedRota {
+			if target, err = fetchRota(ctx, in, a.Department); err != nil {
+				return err
+			}
+			a.Department = target.Department.ID
+		}
+
+		f.grantsAccess = c.grantsAccess()
+		a.Name = filepath.Base(f.name)
+		send := func(overrides sheet.Overrides, dryRun bool) (adminapi.ImportResult, error) {
+			defer in.progress.end()
+			a.Columns = overrides
+			a.Try = dryRun
+			r, err := adminapi.Import(ctx, in.dir, data, a, in.progress.update)
+			return r, addFlagHints(r.Report, err)
+		}
+
+		preview := func(overrides sheet.Overrides) (sheet.Report, error) {
+			r, err := send(overrides, true)
+			return r.Report, err
+		}
+		if err := in.settleMapping(ctx, f, preview); err != nil {
+			return err
+		}
+		if err := c.checkAccess(in, f, preview); err != nil {
+			return err
+		}
+
+		r, err := send(f.mapping.given(), f.dryRun)
+		if err != nil {
+			in.printReport(f, r.Report)
+			return fmt.Errorf("%s: %w", f.name, f.withMappingHint(explainInterrupt(err, c.kind), r.Report))
+		}
+
+		in.printReport(f, r.Report)
+		in.printColumnAdvice(f, r.Report, r.Undo)
+		if a.Holds == "" {
+			in.printKindAdvice(r)
+		}
+		if r.Access != "" {
+			fmt.Fprintln(in.stderr, r.Access)
+		}
+
+		if c.kind == desk.ImportedRota && r.Shifts == 0 {
+			return fmt.Errorf("%s has no future shifts for %s; nothing was changed (refdesk rota clear empties a rota)",
+				f.name, target.Department.Name)
+		}
+		if r.Rota != nil {
+			in.printRotaPreview(r.Rota)
+		}
+
+		fmt.Fprint(in.stdout, r.Summary)
+		switch {
+		case a.Try:
+			fmt.Fprint(in.stdout, " Nothing has been changed yet.")
+			if len(r.First) > 0 {
+				fmt.Fprint(in.stdout, " The first:\n", strings.Join(r.First, "\n"))
+			}
+		case r.Changes > 0:
+			fmt.Fprint(in.stdout, c.afterNote)
+		}
+
+		if r.Undo {
+			fmt.Fprintf(in.stdout, " To undo the import within 24 hours: refdesk %s undo.", in.topic)
+		}
+
+		fmt.Fprintln(in.stdout)
+		return nil
+	}
 }
 
 // readFile reads the file to import. It refuses an oversized one by its size or, for a pipe, at the limit.
@@ -195,10 +199,6 @@ func (c importCommand) readFile(name string) (data []byte, err error) {
 
 // undo undoes the last import.
 func (c importCommand) undo(ctx context.Context, in *invocation) error {
-	if _, err := in.arguments(0, unexpectedArg); err != nil {
-		return err
-	}
-
 	message, err := runJob[string](ctx, in, "import undo", adminapi.UndoArgs{Kind: c.kind})
 	if err != nil {
 		return explainInterrupt(err, c.kind)

@@ -6,7 +6,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"flag"
 	"fmt"
 	"net"
 	"net/url"
@@ -18,7 +17,7 @@ import (
 	"refdesk/cmd/internal/setup"
 )
 
-func runInit(ctx context.Context, in *invocation) error {
+func runInit(in *invocation) action {
 	o := setup.InitDefaults()
 	f := in.flags
 	f.StringVar(&o.ID, "id", o.ID, "permanent ID of this `node`")
@@ -37,85 +36,88 @@ func runInit(ctx context.Context, in *invocation) error {
 	f.StringVar(&o.Email, "email", "", "the first admin's email `address`")
 	in.listFlag(&o.Set, "set", "set any other configuration key, as `KEY=VALUE`; may be repeated")
 	ifNotExists := in.ifNotExistsFlag()
-	args, err := in.argumentsWithDir(1)
-	if err != nil {
-		return err
-	}
+	arguments := in.argumentsWithDir(1)
 
-	o.Dir = cmp.Or(strings.Join(args, ""), setup.ServiceDir)
-	if *ifNotExists && setup.HasDesk(o.Dir) {
-		return alreadyExists("The desk in " + o.Dir)
-	}
-	if err := in.applyEnv(o.Dir, &o.Set); err != nil {
-		return err
-	}
-
-	var given []string
-	f.Visit(func(f *flag.Flag) { given = append(given, f.Name) })
-	prompt := in.prompter()
-	if accessConfigured(given, o.Set) {
-		prompt = nil
-	}
-	if strings.Join(args, "") == "" && prompt == nil {
-		return usagef("specify the directory in which to create the desk")
-	}
-
-	if o.Address == "" && strings.HasPrefix(o.Cluster, ":") {
-		return usagef("--address is missing: the host%s at which the other nodes reach this machine", o.Cluster)
-	}
-
-	if err := checkAccess(o); err != nil {
-		return err
-	}
-	if u, err := url.Parse(o.URL); err == nil && o.Access != "" && o.URL != "" && !slices.Contains(given, "domain") {
-		o.Domain = u.Hostname()
-	}
-
-	steps := firstSteps{admin: o.Admin}
-	if prompt != nil {
-		if err := setup.CheckNew(o.Dir); err != nil {
+	return func(ctx context.Context) error {
+		args, err := arguments()
+		if err != nil {
 			return err
 		}
 
-		q := initQuestions{prompter: prompt, InitOptions: &o, given: given, host: publicHostName(), tryPort: tryPort}
-		if err := q.ask(ctx); err != nil {
+		o.Dir = cmp.Or(strings.Join(args, ""), setup.ServiceDir)
+		if *ifNotExists && setup.HasDesk(o.Dir) {
+			return alreadyExists("The desk in " + o.Dir)
+		}
+		if err := in.applyEnv(o.Dir, &o.Set); err != nil {
 			return err
 		}
 
-		steps.proxyIP = q.proxyIP
-		fmt.Fprintln(in.stdout)
-	}
+		given := f.givenNames()
+		prompt := in.prompter()
+		if accessConfigured(given, o.Set) {
+			prompt = nil
+		}
+		if strings.Join(args, "") == "" && prompt == nil {
+			return usagef("specify the directory in which to create the desk")
+		}
 
-	link, file, err := setup.Init(ctx, o)
-	if err != nil && errors.Is(ctx.Err(), context.Canceled) {
-		return errors.New("interrupted; no desk was created")
-	}
-	if err != nil {
-		return err
-	}
+		if o.Address == "" && strings.HasPrefix(o.Cluster, ":") {
+			return usagef("--address is missing: the host%s at which the other nodes reach this machine", o.Cluster)
+		}
 
-	steps.access = o.Access
-	steps.hasEmail = o.Email != ""
-	steps.file = file
-	steps.link = link
-	steps.address = machineAddress()
-	steps.examplesDir = proxyExamplesDir()
-	steps.nginxDir = nginxSitesDir("/etc/nginx")
-	steps.listen = o.HTTP
-	if c, err := config.Load(file); err == nil {
-		steps.usesACME = c.TLS.ACME.Email != ""
-		steps.listen = c.HTTP.Listen
-		steps.xmpp = newXMPPAccess(c, setsKey(o.Set, "tls.cert"))
-	}
-	if u, err := url.Parse(o.URL); err == nil {
-		steps.host = u.Hostname()
-	}
-	if prompt != nil && steps.host != "" {
-		steps.lookups = deskurl.Resolve(ctx, net.DefaultResolver, steps.host, "staff."+steps.host, "files."+steps.host)
-	}
+		if err := checkAccess(o); err != nil {
+			return err
+		}
+		if u, err := url.Parse(o.URL); err == nil && o.Access != "" && o.URL != "" && !slices.Contains(given, "domain") {
+			o.Domain = u.Hostname()
+		}
 
-	steps.print(in.stdout)
-	return nil
+		steps := firstSteps{admin: o.Admin}
+		if prompt != nil {
+			if err := setup.CheckNew(o.Dir); err != nil {
+				return err
+			}
+
+			q := initQuestions{prompter: prompt, InitOptions: &o, given: given, host: publicHostName(), tryPort: tryPort}
+			if err := q.ask(ctx); err != nil {
+				return err
+			}
+
+			steps.proxyIP = q.proxyIP
+			fmt.Fprintln(in.stdout)
+		}
+
+		link, file, err := setup.Init(ctx, o)
+		if err != nil && errors.Is(ctx.Err(), context.Canceled) {
+			return errors.New("interrupted; no desk was created")
+		}
+		if err != nil {
+			return err
+		}
+
+		steps.access = o.Access
+		steps.hasEmail = o.Email != ""
+		steps.file = file
+		steps.link = link
+		steps.address = machineAddress()
+		steps.examplesDir = proxyExamplesDir()
+		steps.nginxDir = nginxSitesDir("/etc/nginx")
+		steps.listen = o.HTTP
+		if c, err := config.Load(file); err == nil {
+			steps.usesACME = c.TLS.ACME.Email != ""
+			steps.listen = c.HTTP.Listen
+			steps.xmpp = newXMPPAccess(c, setsKey(o.Set, "tls.cert"))
+		}
+		if u, err := url.Parse(o.URL); err == nil {
+			steps.host = u.Hostname()
+		}
+		if prompt != nil && steps.host != "" {
+			steps.lookups = deskurl.Resolve(ctx, net.DefaultResolver, steps.host, "staff."+steps.host, "files."+steps.host)
+		}
+
+		steps.print(in.stdout)
+		return nil
+	}
 }
 
 // accessConfigured reports whether the flags already determine how browsers reach the desk.

@@ -33,7 +33,8 @@ func (in *invocation) applyEnv(dir string, overrides *[]string) error {
 
 	var fromEnv []string
 	for _, e := range values {
-		f := in.flags.Lookup(setupFlags[e.Key])
+		name := setupFlags[e.Key]
+		f := in.flags.lookup(name)
 		switch {
 		case e.Key == "desk.dir":
 			data, _ := filepath.Abs(filepath.Join(dir, "data"))
@@ -42,11 +43,11 @@ func (in *invocation) applyEnv(dir string, overrides *[]string) error {
 			}
 		case f == nil:
 			fromEnv = append(fromEnv, e.Override())
-		case in.given(f.Name) && f.Value.String() != e.Value:
-			return usagef("--%s and %s have different values", f.Name, e.Variable)
+		case f.IsSet() && f.Get() != e.Value:
+			return usagef("--%s and %s have different values", name, e.Variable)
 		default:
-			in.ignoresEmpty[f.Name] = false // the value is not from the command line
-			if err := in.flags.Set(f.Name, e.Value); err != nil {
+			in.ignoresEmpty[name] = false // the value is not from the command line
+			if err := errors.Join(f.Set(name, e.Value), f.assign()); err != nil {
 				return err
 			}
 		}

@@ -12,7 +12,7 @@ import (
 	"refdesk/cmd/internal/setup"
 )
 
-func runJoin(ctx context.Context, in *invocation) error {
+func runJoin(in *invocation) action {
 	d := config.Default()
 	o := setup.JoinOptions{HTTP: d.HTTP.Listen, XMPP: d.XMPP.Listen, Tell: in.stderr}
 	f := in.flags
@@ -23,40 +23,44 @@ func runJoin(ctx context.Context, in *invocation) error {
 	f.StringVar(&o.HTTP, "http", o.HTTP, "HTTP listen `address`")
 	f.StringVar(&o.XMPP, "xmpp", o.XMPP, "XMPP listen `address`; \"\" disables XMPP")
 	in.listFlag(&o.Set, "set", "set any other configuration key, as `KEY=VALUE`; may be repeated")
-	args, err := in.argumentsWithDir(2)
-	if err == nil && len(args) == 2 {
-		err = in.applyEnv(args[1], &o.Set)
-	}
-	if err != nil {
-		return err
-	}
+	arguments := in.argumentsWithDir(2)
 
-	switch {
-	case len(args) != 2:
-		return usagef("specify the token and the directory: refdesk join TOKEN DIR --id n1 --cluster :7400; to " +
-			"get a token, run refdesk token on an existing node")
-	case o.ID == "":
-		return usagef("--id is missing: a name for this node, such as n1")
-	case o.Address == "" && strings.HasPrefix(o.Cluster, ":"):
-		return usagef("--address is missing: the host%s at which the other nodes reach this machine", o.Cluster)
-	case o.Cluster == "":
-		return usagef("--cluster is missing: the cluster listen address, such as :7400")
-	}
+	return func(ctx context.Context) error {
+		args, err := arguments()
+		if err == nil && len(args) == 2 {
+			err = in.applyEnv(args[1], &o.Set)
+		}
+		if err != nil {
+			return err
+		}
 
-	o.Token = args[0]
-	o.Dir = args[1]
-	r, err := setup.Join(ctx, o)
-	if err != nil {
-		return err
-	}
+		switch {
+		case len(args) != 2:
+			return usagef("specify the token and the directory: refdesk join TOKEN DIR --id n1 --cluster :7400; to " +
+				"get a token, run refdesk token on an existing node")
+		case o.ID == "":
+			return usagef("--id is missing: a name for this node, such as n1")
+		case o.Address == "" && strings.HasPrefix(o.Cluster, ":"):
+			return usagef("--address is missing: the host%s at which the other nodes reach this machine", o.Cluster)
+		case o.Cluster == "":
+			return usagef("--cluster is missing: the cluster listen address, such as :7400")
+		}
 
-	fmt.Fprintf(in.stdout, "%s has caught up. Start it with\n\n  %s\n\n"+
-		"It becomes a voter once it starts. A certificate that browsers trust ([tls]), the mail "+
-		"server's passwords and\nany other settings of this machine still need to be added to %s.\n",
-		o.ID, startCommand(r.File), r.File)
-	if r.Nodes%2 == 0 {
-		fmt.Fprintf(in.stdout, "\nThe cluster will have %d voting nodes. %s\n", r.Nodes, health.EvenVotersAdvice(r.Nodes))
-		fmt.Fprintf(in.stdout, "If %s replaces a node, remove that one with refdesk leave --node ID.\n", o.ID)
+		o.Token = args[0]
+		o.Dir = args[1]
+		r, err := setup.Join(ctx, o)
+		if err != nil {
+			return err
+		}
+
+		fmt.Fprintf(in.stdout, "%s has caught up. Start it with\n\n  %s\n\n"+
+			"It becomes a voter once it starts. A certificate that browsers trust ([tls]), the mail "+
+			"server's passwords and\nany other settings of this machine still need to be added to %s.\n",
+			o.ID, startCommand(r.File), r.File)
+		if r.Nodes%2 == 0 {
+			fmt.Fprintf(in.stdout, "\nThe cluster will have %d voting nodes. %s\n", r.Nodes, health.EvenVotersAdvice(r.Nodes))
+			fmt.Fprintf(in.stdout, "If %s replaces a node, remove that one with refdesk leave --node ID.\n", o.ID)
+		}
+		return nil
 	}
-	return nil
 }

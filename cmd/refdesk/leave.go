@@ -12,43 +12,43 @@ import (
 	"refdesk/cmd/internal/node/peers"
 )
 
-func runLeave(ctx context.Context, in *invocation) error {
+func runLeave(in *invocation) action {
 	var a peers.LeaveArgs
 	in.flags.StringVar(&a.Node, "node", "",
 		"`ID` of the node to remove, running or not (default: the one on this machine)")
 	yes := in.flags.Bool("yes", false, "don't ask for confirmation, even if the node is running")
 	in.quietFlag()
-	if _, err := in.arguments(0, "unexpected argument %[1]q; to remove another node: --node %[1]s"); err != nil {
-		return err
-	}
+	in.arguments(0, "unexpected argument %[1]q; to remove another node: --node %[1]s")
 
-	if prompt := in.prompter(); prompt != nil && !*yes {
-		if err := confirmLeave(ctx, prompt, in.dir, a.Node); err != nil {
+	return func(ctx context.Context) error {
+		if prompt := in.prompter(); prompt != nil && !*yes {
+			if err := confirmLeave(ctx, prompt, in.dir, a.Node); err != nil {
+				return err
+			}
+		}
+
+		r, err := peers.Leave(ctx, in.dir, a, in.progress.update)
+		in.progress.end()
+		if err != nil {
 			return err
 		}
-	}
 
-	r, err := peers.Leave(ctx, in.dir, a, in.progress.update)
-	in.progress.end()
-	if err != nil {
-		return err
-	}
+		for _, done := range r.Done {
+			fmt.Fprintln(in.stdout, done+".")
+		}
 
-	for _, done := range r.Done {
-		fmt.Fprintln(in.stdout, done+".")
-	}
+		if a.Node == "" {
+			fmt.Fprintf(in.stdout, "%s is leaving the cluster and will stop automatically; you can then remove its directory.\n", r.Node)
+		} else {
+			fmt.Fprintf(in.stdout, "%s has been permanently removed. Don't start it again; you can remove its directory.\n", r.Node)
+		}
 
-	if a.Node == "" {
-		fmt.Fprintf(in.stdout, "%s is leaving the cluster and will stop automatically; you can then remove its directory.\n", r.Node)
-	} else {
-		fmt.Fprintf(in.stdout, "%s has been permanently removed. Don't start it again; you can remove its directory.\n", r.Node)
+		fmt.Fprintf(in.stdout, "The desk's key is still on that machine. If you can't wipe its disk, rotate the key: refdesk rekey.\n")
+		if r.Voters%2 == 0 && r.Voters > 0 {
+			fmt.Fprintf(in.stdout, "%d voting nodes are left. %s\n", r.Voters, health.EvenVotersAdvice(r.Voters))
+		}
+		return nil
 	}
-
-	fmt.Fprintf(in.stdout, "The desk's key is still on that machine. If you can't wipe its disk, rotate the key: refdesk rekey.\n")
-	if r.Voters%2 == 0 && r.Voters > 0 {
-		fmt.Fprintf(in.stdout, "%d voting nodes are left. %s\n", r.Voters, health.EvenVotersAdvice(r.Voters))
-	}
-	return nil
 }
 
 // confirmLeave asks for confirmation before removing a running node. An empty id means the local

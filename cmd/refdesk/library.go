@@ -17,7 +17,7 @@ import (
 )
 
 // librarySet creates a library or updates the fields given as flags.
-func librarySet(ctx context.Context, in *invocation) error {
+func librarySet(in *invocation) action {
 	var l desk.Library
 	f := in.flags
 	f.StringVar(&l.Name, "name", "", "name shown to patrons (default: the short name)")
@@ -38,46 +38,48 @@ func librarySet(ctx context.Context, in *invocation) error {
 		"show patrons which library partner staff belong to, as in Ana (North Library)")
 	in.secondsFlag(&l.RingFallback, "fallback-after",
 		"`SECONDS` before an unclaimed chat also rings for fallback staff (0: use the desk-wide setting)")
-	id, err := nameArg(in)
-	if err != nil {
-		return err
-	}
+	nameArg(in)
 
-	var all []desk.Library
-	if err := in.call(ctx, "library list", nil, &all); err != nil {
-		return err
-	}
-
-	cardFile := l.Profile
-	l = desk.Library{ID: id, Name: id, Departments: []string{id}}
-	i := slices.IndexFunc(all, func(l desk.Library) bool { return strings.EqualFold(l.ID, id) })
-	if i >= 0 {
-		l = all[i]
-	}
-
-	oldDepartments := l.Departments
-	l.RemovedAt = 0
-	in.applyFlags()
-	if cardFile != "" {
-		l.Profile, err = in.readCard(ctx, cardFile, encoding)
-		if err != nil {
+	return func(ctx context.Context) (err error) {
+		id := in.arg()
+		var all []desk.Library
+		if err := in.call(ctx, "library list", nil, &all); err != nil {
 			return err
 		}
-	}
 
-	if err := in.call(ctx, "library set", l, &l); err != nil {
-		return err
-	}
+		cardFile := l.Profile
+		l = desk.Library{ID: id, Name: id, Departments: []string{id}}
+		i := slices.IndexFunc(all, func(l desk.Library) bool { return strings.EqualFold(l.ID, id) })
+		if i >= 0 {
+			l = all[i]
+		}
 
-	fmt.Fprintf(in.stdout, "%s (%s) has %s: %s.\n",
-		l.Name, l.ID, wording.CountPlain(len(l.Departments), "department"), wording.List(l.Departments))
-	if i >= 0 && !slices.Equal(oldDepartments, l.Departments) {
-		fmt.Fprintln(in.stderr, "Chats and tickets move with their department. If a department has no library, they belong to the whole desk.")
+		oldDepartments := l.Departments
+		l.RemovedAt = 0
+		if err := in.applyFlags(); err != nil {
+			return err
+		}
+		if cardFile != "" {
+			l.Profile, err = in.readCard(ctx, cardFile, encoding)
+			if err != nil {
+				return err
+			}
+		}
+
+		if err := in.call(ctx, "library set", l, &l); err != nil {
+			return err
+		}
+
+		fmt.Fprintf(in.stdout, "%s (%s) has %s: %s.\n",
+			l.Name, l.ID, wording.CountPlain(len(l.Departments), "department"), wording.List(l.Departments))
+		if i >= 0 && !slices.Equal(oldDepartments, l.Departments) {
+			fmt.Fprintln(in.stderr, "Chats and tickets move with their department. If a department has no library, they belong to the whole desk.")
+		}
+		if i < 0 && len(all) == 1 {
+			return offerAdoption(ctx, in, all[0].ID, l.ID)
+		}
+		return nil
 	}
-	if i < 0 && len(all) == 1 {
-		return offerAdoption(ctx, in, all[0].ID, l.ID)
-	}
-	return nil
 }
 
 // offerAdoption asks which of the first two libraries should own the existing FAQs, saved replies
@@ -122,23 +124,23 @@ func libraryAdopt(ctx context.Context, in *invocation, id string) error {
 }
 
 // libraryExport writes a library's data to an archive.
-func libraryExport(ctx context.Context, in *invocation) error {
-	names, err := in.arguments(2, unexpectedArg)
-	if err != nil {
-		return err
-	}
-	if len(names) < 2 {
-		return usagef("specify the library and the output file: refdesk library export north north.zip")
-	}
+func libraryExport(in *invocation) action {
+	in.arguments(2, unexpectedArg)
 
-	r, err := adminapi.ExportLibrary(ctx, in.dir, names[0], names[1], in.progress.update)
-	in.progress.end()
-	if err != nil {
-		return err
-	}
+	return func(ctx context.Context) error {
+		if len(in.args) < 2 {
+			return usagef("specify the library and the output file: refdesk library export north north.zip")
+		}
 
-	fmt.Fprintf(in.stdout, "%s, and the library's FAQs, saved replies, staff and profile.\n", summarizeArchive(in, names[1], r))
-	return nil
+		r, err := adminapi.ExportLibrary(ctx, in.dir, in.args[0], in.args[1], in.progress.update)
+		in.progress.end()
+		if err != nil {
+			return err
+		}
+
+		fmt.Fprintf(in.stdout, "%s, and the library's FAQs, saved replies, staff and profile.\n", summarizeArchive(in, in.args[1], r))
+		return nil
+	}
 }
 
 // readCard reads a library profile from a file.
@@ -169,75 +171,74 @@ func (in *invocation) readCard(ctx context.Context, name, encoding string) (stri
 	return text, nil
 }
 
-func libraryList(ctx context.Context, in *invocation) error {
+func libraryList(in *invocation) action {
 	asJSON := in.jsonFlag()
-	if _, err := in.arguments(0, unexpectedArg); err != nil {
-		return err
-	}
 
-	var all []desk.Library
-	if err := in.call(ctx, "library list", nil, &all); err != nil {
-		return err
-	}
-	if *asJSON {
-		return in.printJSON(jsonList(all, libraryJSON))
-	}
-	if len(all) == 0 {
-		fmt.Fprintln(in.stdout, "No libraries are defined. If several share this desk, add each with refdesk library set NAME --departments LIST.")
-		return nil
-	}
-
-	w := in.table("ID\tNAME\tDEPARTMENTS\tFALLBACK RINGS\tPROFILE CONFIRMED")
-	for _, l := range all {
-		if l.RemovedAt != 0 {
-			fmt.Fprintf(in.stderr, "%s (%s) was removed on %s\n", l.Name, l.ID, l.RemovedAt.Std().Local().Format(time.DateOnly))
-			continue
+	return func(ctx context.Context) error {
+		var all []desk.Library
+		if err := in.call(ctx, "library list", nil, &all); err != nil {
+			return err
+		}
+		if *asJSON {
+			return in.printJSON(jsonList(all, libraryJSON))
+		}
+		if len(all) == 0 {
+			fmt.Fprintln(in.stdout, "No libraries are defined. If several share this desk, add each with refdesk library set NAME --departments LIST.")
+			return nil
 		}
 
-		after := "as usual"
-		confirmed := "no profile"
-		if l.RingFallback > 0 {
-			after = "after " + (time.Duration(l.RingFallback) * time.Second).String()
-		}
-		if l.Profile != "" {
-			confirmed = l.ProfileConfirmed.Std().Local().Format(time.DateOnly) + " by " + cmp.Or(l.ProfileBy, "an admin")
+		w := in.table("ID\tNAME\tDEPARTMENTS\tFALLBACK RINGS\tPROFILE CONFIRMED")
+		for _, l := range all {
+			if l.RemovedAt != 0 {
+				fmt.Fprintf(in.stderr, "%s (%s) was removed on %s\n", l.Name, l.ID, l.RemovedAt.Std().Local().Format(time.DateOnly))
+				continue
+			}
+
+			after := "as usual"
+			confirmed := "no profile"
+			if l.RingFallback > 0 {
+				after = "after " + (time.Duration(l.RingFallback) * time.Second).String()
+			}
+			if l.Profile != "" {
+				confirmed = l.ProfileConfirmed.Std().Local().Format(time.DateOnly) + " by " + cmp.Or(l.ProfileBy, "an admin")
+			}
+
+			fmt.Fprintf(w, "%s\t%s\t%s\t%s\t%s\n", l.ID, l.Name, strings.Join(l.Departments, " "), after, confirmed)
 		}
 
-		fmt.Fprintf(w, "%s\t%s\t%s\t%s\t%s\n", l.ID, l.Name, strings.Join(l.Departments, " "), after, confirmed)
+		return w.Flush()
 	}
-
-	return w.Flush()
 }
 
 // libraryRemove prints the effects of removing a library and removes it, after confirmation if on a
 // terminal.
-func libraryRemove(ctx context.Context, in *invocation) (err error) {
+func libraryRemove(in *invocation) action {
 	var a adminapi.RemovalArgs
 	in.flags.StringVar(&a.To, "to", "",
 		"`ID` of the library that takes over its departments, chats, tickets, FAQs and saved replies (default: they stay private)")
 	dryRun := in.flags.Bool("dry-run", false, "show what would happen without removing the library")
-	a.ID, err = nameArg(in)
-	if err != nil {
-		return err
-	}
+	nameArg(in)
 
-	var plan []string
-	if err := in.call(ctx, "library plan", a, &plan); err != nil {
-		return err
-	}
-
-	switch text, prompt := strings.Join(plan, "\n"), in.prompter(); {
-	case *dryRun:
-		fmt.Fprintln(in.stdout, text+"\nNothing has been changed yet.")
-		return nil
-	case prompt == nil:
-		fmt.Fprintln(in.stderr, text)
-	default:
-		if err := prompt.confirm(ctx, text); err != nil {
+	return func(ctx context.Context) error {
+		a.ID = in.arg()
+		var plan []string
+		if err := in.call(ctx, "library plan", a, &plan); err != nil {
 			return err
 		}
-	}
 
-	return in.do(ctx, "library remove", a,
-		a.ID+" is no longer a separate library. Its departments stay, with their chats and tickets.")
+		switch text, prompt := strings.Join(plan, "\n"), in.prompter(); {
+		case *dryRun:
+			fmt.Fprintln(in.stdout, text+"\nNothing has been changed yet.")
+			return nil
+		case prompt == nil:
+			fmt.Fprintln(in.stderr, text)
+		default:
+			if err := prompt.confirm(ctx, text); err != nil {
+				return err
+			}
+		}
+
+		return in.do(ctx, "library remove", a,
+			a.ID+" is no longer a separate library. Its departments stay, with their chats and tickets.")
+	}
 }

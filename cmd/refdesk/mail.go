@@ -20,35 +20,35 @@ import (
 	"refdesk/cmd/internal/node/offline"
 )
 
-func mailParse(_ context.Context, in *invocation) error {
-	if _, err := in.arguments(0, unexpectedArg+"; the message is read from standard input"); err != nil {
-		return err
+func mailParse(in *invocation) action {
+	in.arguments(0, unexpectedArg+"; the message is read from standard input")
+
+	return func(context.Context) error {
+		return offline.ParseMail(os.Stdin, in.stdout)
 	}
-	return offline.ParseMail(os.Stdin, in.stdout)
 }
 
-func mailList(ctx context.Context, in *invocation) error {
+func mailList(in *invocation) action {
 	asJSON := in.jsonFlag()
-	if _, err := in.arguments(0, unexpectedArg); err != nil {
-		return err
+
+	return func(ctx context.Context) error {
+		return printList(ctx, in, "mail list", *asJSON, "ID\tADDRESS\tDEPARTMENTS\tSTATE", func(a adminapi.MailResult) string {
+			state := "works"
+			switch {
+			case a.Problem != "":
+				state = "stopped: " + a.Problem
+			case a.Tested.IsZero():
+				state = "not tested"
+			case !a.Out || !a.Back:
+				state = "test failed: " + a.Why
+			}
+
+			return fmt.Sprintf("%s\t%s\t%s\t%s", a.ID, a.Address, strings.Join(a.Departments, " "), state)
+		})
 	}
-
-	return printList(ctx, in, "mail list", *asJSON, "ID\tADDRESS\tDEPARTMENTS\tSTATE", func(a adminapi.MailResult) string {
-		state := "works"
-		switch {
-		case a.Problem != "":
-			state = "stopped: " + a.Problem
-		case a.Tested.IsZero():
-			state = "not tested"
-		case !a.Out || !a.Back:
-			state = "test failed: " + a.Why
-		}
-
-		return fmt.Sprintf("%s\t%s\t%s\t%s", a.ID, a.Address, strings.Join(a.Departments, " "), state)
-	})
 }
 
-func mailAdd(ctx context.Context, in *invocation) error {
+func mailAdd(in *invocation) action {
 	var a adminapi.MailArgs
 	f := in.flags
 	f.StringVar(&a.ID, "id", "", "short name for the account (default: the address up to the @)")
@@ -73,91 +73,91 @@ func mailAdd(ctx context.Context, in *invocation) error {
 		"comma-separated departments that use this account (default: all without their own account)")
 	relay := newRelayFlags(f)
 	ifNotExists := in.ifNotExistsFlag()
-	address, err := in.argument(unexpectedArg, "specify the mailbox's email address")
-	if err != nil {
-		return err
-	}
+	in.argument(unexpectedArg, "specify the mailbox's email address")
 
-	if *ifNotExists {
-		if err := checkMailboxIsNew(ctx, in, address); err != nil {
-			return err
+	return func(ctx context.Context) (err error) {
+		address := in.arg()
+		if *ifNotExists {
+			if err := checkMailboxIsNew(ctx, in, address); err != nil {
+				return err
+			}
 		}
-	}
 
-	a.Address = address
-	a.Departments = splitCommas(*departments)
-	a.IMAPTLS = a.TLS
-	if a.ID == "" {
-		a.ID, _, _ = strings.Cut(strings.ToLower(a.Address), "@")
-	}
+		a.Address = address
+		a.Departments = splitCommas(*departments)
+		a.IMAPTLS = a.TLS
+		if a.ID == "" {
+			a.ID, _, _ = strings.Cut(strings.ToLower(a.Address), "@")
+		}
 
-	a.SecretEnds, err = parseSecretEnd(*ends)
-	if err != nil {
-		return err
-	}
-
-	switch {
-	case a.Provider == "" && a.Server == "":
-		return usagef("specify the mail server: --provider microsoft, --provider google or --server HOST:PORT")
-	case a.Client == "" && *password == "" && *key == "":
-		return usagef("specify the credentials: --password-file FILE, --client ID or, for Google Workspace, --service-account-file FILE")
-	case *key != "" && a.Provider != desk.ProviderGoogle:
-		return usagef("--service-account-file requires --provider google")
-	case *app, *key != "":
-		a.SignIn = desk.MailApp
-	case a.Client != "":
-		a.SignIn = desk.MailOAuth
-	default:
-		a.SignIn = desk.MailPassword
-	}
-
-	a.Password, err = readSecretLine(*password)
-	if err != nil {
-		return err
-	}
-
-	a.ClientSecret, err = readSecretLine(*secret)
-	if err != nil {
-		return err
-	}
-
-	if *key != "" {
-		a.ClientSecret, err = readSecret(*key)
+		a.SecretEnds, err = parseSecretEnd(*ends)
 		if err != nil {
 			return err
 		}
-	}
 
-	a.Relay = *cmp.Or(relay.server, new(""))
-	a.RelayUser = *cmp.Or(relay.user, new(""))
-	a.RelayTLS = relay.tls
-	a.RelayPassword, err = relay.read()
-	if err != nil {
-		return err
-	}
+		switch {
+		case a.Provider == "" && a.Server == "":
+			return usagef("specify the mail server: --provider microsoft, --provider google or --server HOST:PORT")
+		case a.Client == "" && *password == "" && *key == "":
+			return usagef("specify the credentials: --password-file FILE, --client ID or, for Google Workspace, --service-account-file FILE")
+		case *key != "" && a.Provider != desk.ProviderGoogle:
+			return usagef("--service-account-file requires --provider google")
+		case *app, *key != "":
+			a.SignIn = desk.MailApp
+		case a.Client != "":
+			a.SignIn = desk.MailOAuth
+		default:
+			a.SignIn = desk.MailPassword
+		}
 
-	var added adminapi.MailResult
-	if err := in.call(ctx, "mail add", a, &added); err != nil {
-		return err
-	}
+		a.Password, err = readSecretLine(*password)
+		if err != nil {
+			return err
+		}
 
-	if a.SignIn != desk.MailPassword && a.Provider != "" && a.Server != "" && a.Relay == "" {
-		warnOfTokenServer(in, a.Server)
-	}
+		a.ClientSecret, err = readSecretLine(*secret)
+		if err != nil {
+			return err
+		}
 
-	if a.Provider == desk.ProviderMicrosoft && a.ClientSecret != "" && a.SecretEnds == 0 {
-		warnOfUnknownExpiry(in, added.ID)
-	}
-	printMailWarnings(in, added.Warnings)
+		if *key != "" {
+			a.ClientSecret, err = readSecret(*key)
+			if err != nil {
+				return err
+			}
+		}
 
-	a.ID = added.ID
-	next := "refdesk mail test " + a.ID
-	if a.SignIn == desk.MailOAuth {
-		next = "refdesk mail sign-in " + a.ID + ", or the staff pages under Mail accounts"
-	}
+		a.Relay = *cmp.Or(relay.server, new(""))
+		a.RelayUser = *cmp.Or(relay.user, new(""))
+		a.RelayTLS = relay.tls
+		a.RelayPassword, err = relay.read()
+		if err != nil {
+			return err
+		}
 
-	fmt.Fprintf(in.stdout, "%s is the mail account %s. Next: %s\n", a.Address, a.ID, next)
-	return nil
+		var added adminapi.MailResult
+		if err := in.call(ctx, "mail add", a, &added); err != nil {
+			return err
+		}
+
+		if a.SignIn != desk.MailPassword && a.Provider != "" && a.Server != "" && a.Relay == "" {
+			warnOfTokenServer(in, a.Server)
+		}
+
+		if a.Provider == desk.ProviderMicrosoft && a.ClientSecret != "" && a.SecretEnds == 0 {
+			warnOfUnknownExpiry(in, added.ID)
+		}
+		printMailWarnings(in, added.Warnings)
+
+		a.ID = added.ID
+		next := "refdesk mail test " + a.ID
+		if a.SignIn == desk.MailOAuth {
+			next = "refdesk mail sign-in " + a.ID + ", or the staff pages under Mail accounts"
+		}
+
+		fmt.Fprintf(in.stdout, "%s is the mail account %s. Next: %s\n", a.Address, a.ID, next)
+		return nil
+	}
 }
 
 // mailAccountID returns the ID of the account that an argument names by ID or by email address.
@@ -180,7 +180,7 @@ func mailAccountID(ctx context.Context, in *invocation, name string) (string, er
 }
 
 // withMailAccount returns a command whose only argument is a mail account.
-func withMailAccount(run func(ctx context.Context, in *invocation, id string) error) runFunc {
+func withMailAccount(run func(ctx context.Context, in *invocation, id string) error) declareFunc {
 	return withName(idArg, func(ctx context.Context, in *invocation, name string) error {
 		id, err := mailAccountID(ctx, in, name)
 		if err != nil {
@@ -234,43 +234,42 @@ func readSecret(file string) (string, error) {
 }
 
 // mailSignIn signs a mail account in with OAuth, in a browser or with a device code.
-func mailSignIn(ctx context.Context, in *invocation) error {
+func mailSignIn(in *invocation) action {
 	device := in.flags.Bool("device-code", false,
 		"sign in with a device code; Microsoft Entra's default policies block this")
 	browser := in.flags.Bool("browser", false, "sign in to Microsoft in a browser; this is the default in a terminal")
-	id, err := idArg(in)
-	if err != nil {
-		return err
-	}
+	idArg(in)
 
-	id, err = mailAccountID(ctx, in, id)
-	if err != nil {
-		return err
-	}
+	return func(ctx context.Context) error {
+		id, err := mailAccountID(ctx, in, in.arg())
+		if err != nil {
+			return err
+		}
 
-	// A script cannot paste a URL, so it gets a device code.
-	args := adminapi.MailSignInArgs{ID: id, DeviceCode: *device, CanPaste: *browser || in.prompter() != nil}
-	var code desk.MailDeviceCode
-	if err := in.call(ctx, "mail code", args, &code); err != nil {
-		return err
-	}
+		// A script cannot paste a URL, so it gets a device code.
+		args := adminapi.MailSignInArgs{ID: id, DeviceCode: *device, CanPaste: *browser || in.prompter() != nil}
+		var code desk.MailDeviceCode
+		if err := in.call(ctx, "mail code", args, &code); err != nil {
+			return err
+		}
 
-	var state adminapi.MailSignedIn
-	if code.Code != "" {
-		state, err = waitForCode(ctx, in, code)
-	} else {
-		state, err = pasteRedirectURL(ctx, in, code.URL)
-	}
+		var state adminapi.MailSignedIn
+		if code.Code != "" {
+			state, err = waitForCode(ctx, in, code)
+		} else {
+			state, err = pasteRedirectURL(ctx, in, code.URL)
+		}
 
-	switch {
-	case err != nil:
-		return err
-	case state.Unconfirmed:
-		fmt.Fprintln(in.stdout, "Signed in.")
-		return mailConfirm(ctx, in, id)
+		switch {
+		case err != nil:
+			return err
+		case state.Unconfirmed:
+			fmt.Fprintln(in.stdout, "Signed in.")
+			return mailConfirm(ctx, in, id)
+		}
+		fmt.Fprintf(in.stdout, "Signed in. Next: refdesk mail test %s\n", id)
+		return nil
 	}
-	fmt.Fprintf(in.stdout, "Signed in. Next: refdesk mail test %s\n", id)
-	return nil
 }
 
 // waitForCode prints an OAuth device code and polls until the user has entered it.
@@ -330,37 +329,36 @@ func mailConfirm(ctx context.Context, in *invocation, id string) error {
 // mailTestTimeout limits the wait for a test of a mail account.
 const mailTestTimeout = 5 * time.Minute
 
-func mailTest(ctx context.Context, in *invocation) error {
+func mailTest(in *invocation) action {
 	flag := in.flags.String("to", "", "send the email to this outside `ADDRESS` instead, to check that the server relays mail")
-	id, err := idArg(in)
-	if err != nil {
-		return err
-	}
+	idArg(in)
 
-	id, err = mailAccountID(ctx, in, id)
-	if err != nil {
-		return err
-	}
+	return func(ctx context.Context) error {
+		id, err := mailAccountID(ctx, in, in.arg())
+		if err != nil {
+			return err
+		}
 
-	if *flag == "" {
-		return mailSelfTest(ctx, in, id)
-	}
+		if *flag == "" {
+			return mailSelfTest(ctx, in, id)
+		}
 
-	to := strings.TrimSpace(*flag)
-	if !desk.ValidEmail(to) {
-		return usagef("--to needs one email address, such as you@example.org")
-	}
+		to := strings.TrimSpace(*flag)
+		if !desk.ValidEmail(to) {
+			return usagef("--to needs one email address, such as you@example.org")
+		}
 
-	var result adminapi.MailTestResult
-	if err := in.call(ctx, "mail test", adminapi.MailTestArgs{ByID: adminapi.ByID{ID: id}, To: to}, &result); err != nil {
-		return err
-	}
-	if !result.Accepted {
-		return fmt.Errorf("the email to %s was not sent: %s", to, result.Failure)
-	}
+		var result adminapi.MailTestResult
+		if err := in.call(ctx, "mail test", adminapi.MailTestArgs{ByID: adminapi.ByID{ID: id}, To: to}, &result); err != nil {
+			return err
+		}
+		if !result.Accepted {
+			return fmt.Errorf("the email to %s was not sent: %s", to, result.Failure)
+		}
 
-	fmt.Fprintf(in.stdout, "The mail server accepted the email to %s. Check that it arrives, and not as spam.\n", to)
-	return nil
+		fmt.Fprintf(in.stdout, "The mail server accepted the email to %s. Check that it arrives, and not as spam.\n", to)
+		return nil
+	}
 }
 
 // mailSelfTest sends a test email from an account to itself and prints the result.

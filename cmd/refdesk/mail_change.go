@@ -13,7 +13,7 @@ import (
 	"refdesk/cmd/internal/node/adminapi"
 )
 
-func mailSet(ctx context.Context, in *invocation) error {
+func mailSet(in *invocation) action {
 	var c adminapi.MailChange
 	f := in.flags
 	f.StringVar(&c.Server, "server", "", "SMTP server, as `HOST:PORT`")
@@ -32,69 +32,69 @@ func mailSet(ctx context.Context, in *invocation) error {
 		return nil
 	})
 	relay := newRelayFlags(f)
-	id, err := idArg(in)
-	if err != nil {
-		return err
-	}
+	idArg(in)
 
-	if !slices.Contains(mailTLSModes, c.TLS) || !slices.Contains(mailTLSModes, c.IMAPTLS) {
-		return usagef("--tls and --imap-tls take starttls, tls or none")
-	}
+	return func(ctx context.Context) (err error) {
+		id := in.arg()
+		if !slices.Contains(mailTLSModes, c.TLS) || !slices.Contains(mailTLSModes, c.IMAPTLS) {
+			return usagef("--tls and --imap-tls take starttls, tls or none")
+		}
 
-	c.NoIMAPPassword = in.cleared("imap-password-file")
-	c.NoSecretEnds = in.cleared("client-secret-ends")
-	c.SecretEnds, err = parseSecretEnd(*ends)
-	if err != nil {
-		return err
-	}
+		c.NoIMAPPassword = in.cleared("imap-password-file")
+		c.NoSecretEnds = in.cleared("client-secret-ends")
+		c.SecretEnds, err = parseSecretEnd(*ends)
+		if err != nil {
+			return err
+		}
 
-	c.Relay = relay.server
-	c.RelayUser = relay.user
-	c.RelayTLS = relay.tls
-	c.Secrets.RelayPassword, err = relay.read()
-	if err != nil {
-		return err
-	}
+		c.Relay = relay.server
+		c.RelayUser = relay.user
+		c.RelayTLS = relay.tls
+		c.Secrets.RelayPassword, err = relay.read()
+		if err != nil {
+			return err
+		}
 
-	var errPassword, errIMAP, errClient error
-	c.Secrets.Password, errPassword = readSecretLine(*password)
-	c.Secrets.IMAPPassword, errIMAP = readSecretLine(*imapPassword)
-	if *key != "" {
-		c.Secrets.Client, errClient = readSecret(*key)
-	} else {
-		c.Secrets.Client, errClient = readSecretLine(*secret)
-	}
-	if err := errors.Join(errPassword, errIMAP, errClient); err != nil {
-		return err
-	}
-	if c == (adminapi.MailChange{}) {
-		return usagef("specify what to change, such as --password-file FILE or --server HOST:PORT")
-	}
+		var errPassword, errIMAP, errClient error
+		c.Secrets.Password, errPassword = readSecretLine(*password)
+		c.Secrets.IMAPPassword, errIMAP = readSecretLine(*imapPassword)
+		if *key != "" {
+			c.Secrets.Client, errClient = readSecret(*key)
+		} else {
+			c.Secrets.Client, errClient = readSecretLine(*secret)
+		}
+		if err := errors.Join(errPassword, errIMAP, errClient); err != nil {
+			return err
+		}
+		if c == (adminapi.MailChange{}) {
+			return usagef("specify what to change, such as --password-file FILE or --server HOST:PORT")
+		}
 
-	c.ID, err = mailAccountID(ctx, in, id)
-	if err != nil {
-		return err
-	}
+		c.ID, err = mailAccountID(ctx, in, id)
+		if err != nil {
+			return err
+		}
 
-	var changed adminapi.MailChanged
-	if err := in.call(ctx, "mail set", c, &changed); err != nil {
-		return err
-	}
+		var changed adminapi.MailChanged
+		if err := in.call(ctx, "mail set", c, &changed); err != nil {
+			return err
+		}
 
-	if changed.TokenServer {
-		warnOfTokenServer(in, c.Server)
-	}
-	if changed.DateCleared {
-		warnOfUnknownExpiry(in, c.ID)
-	}
-	printMailWarnings(in, changed.Warnings)
+		if changed.TokenServer {
+			warnOfTokenServer(in, c.Server)
+		}
+		if changed.DateCleared {
+			warnOfUnknownExpiry(in, c.ID)
+		}
+		printMailWarnings(in, changed.Warnings)
 
-	next := "test"
-	if changed.SignedOut {
-		next = "sign-in"
+		next := "test"
+		if changed.SignedOut {
+			next = "sign-in"
+		}
+		fmt.Fprintf(in.stdout, "Changed the mail account %s. Next: refdesk mail %s %s\n", c.ID, next, c.ID)
+		return nil
 	}
-	fmt.Fprintf(in.stdout, "Changed the mail account %s. Next: refdesk mail %s %s\n", c.ID, next, c.ID)
-	return nil
 }
 
 func printMailWarnings(in *invocation, warnings []string) {

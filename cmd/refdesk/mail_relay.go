@@ -3,7 +3,6 @@
 package main
 
 import (
-	"flag"
 	"fmt"
 	"slices"
 
@@ -19,7 +18,7 @@ type relayFlags struct {
 	tls, passwordFile string
 }
 
-func newRelayFlags(f *flag.FlagSet) *relayFlags {
+func newRelayFlags(f *flagSet) *relayFlags {
 	r := &relayFlags{}
 	f.Func("relay", "send through this SMTP relay, as `HOST:PORT`, instead of the mailbox's server; empty for none", func(s string) error {
 		r.server = &s

@@ -2,8 +2,9 @@
 
 // Command refdesk is a self-hosted live chat and email help desk for libraries.
 //
-// commands.go lists the subcommands, all of which accept -h. The exit status is 0 on success, 1 on
-// failure and 2 for a usage error. Error messages go to standard error and suggest a remedy.
+// commands.go lists the subcommands, and tree.go turns them into urfave/cli's command tree. The exit
+// status is 0 on success, 1 on failure and 2 for a usage error. Error messages go to standard error
+// and suggest a remedy.
 package main
 
 import (
@@ -12,31 +13,34 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"flag"
 	"fmt"
 	"io"
 	"os"
 	"os/signal"
-	"slices"
 	"strings"
 	"syscall"
 	"text/tabwriter"
 
+	"github.com/urfave/cli/v3"
+
 	"refdesk/cmd/internal/buildinfo"
 	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/node/offline"
-	"refdesk/gateway/wording"
 )
 
 // invocation is the context in which a command runs: its flags, arguments and output.
 type invocation struct {
-	verb       string // the last word of the command's name
-	flags      *flag.FlagSet
-	allArgs    []string      // all arguments after the command's name
-	args       []string      // arguments not parsed yet
+	name       string // of the command, such as "staff add"
+	topic      string // its first word
+	verb       string // its last word
+	flags      *flagSet
+	expects    argumentSpec
+	allArgs    []string      // flags and arguments as they were typed
+	args       []string      // positional arguments
 	dir        string        // data directory of the node that the command talks to; see withDir
 	dirFlag    string        // --dir as it was given
-	configFile string        // its configuration file; "" if there is none
+	configFlag string        // -c as it was given
+	configFile string        // the node's configuration file; "" if there is none
 	stdin      *bufio.Reader // shared by all calls of readLine, because it reads ahead
 	stdout     io.Writer
 	stderr     io.Writer
@@ -46,11 +50,13 @@ type invocation struct {
 	ignoresEmpty map[string]bool // by flag name; overrides the guess of warnOfEmptyFlags
 }
 
-func newInvocation(c command, args []string, stdout, stderr io.Writer) *invocation {
-	in := &invocation{
+func newInvocation(c command, stdout, stderr io.Writer) *invocation {
+	return &invocation{
+		name:     c.name,
+		topic:    cmp.Or(c.parent(), c.name),
 		verb:     c.lastWord(),
-		allArgs:  args,
-		args:     args,
+		flags:    &flagSet{},
+		expects:  argumentSpec{excess: unexpectedArg},
 		progress: newProgress(stderr),
 		stdout:   escapingWriter{stdout},
 		stderr:   escapingWriter{stderr},
@@ -58,11 +64,6 @@ func newInvocation(c command, args []string, stdout, stderr io.Writer) *invocati
 
 		ignoresEmpty: map[string]bool{},
 	}
-
-	in.flags = flag.NewFlagSet(cmp.Or(c.parent(), c.name), flag.ContinueOnError)
-	in.flags.SetOutput(io.Discard)
-	in.flags.Usage = func() {}
-	return in
 }
 
 // call sends a command to the node on this machine; see ctl.Call.
@@ -124,7 +125,7 @@ func main() {
 // run executes a command line and returns the exit status.
 func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 	if len(args) == 0 {
-		printOverview(stderr)
+		run(ctx, []string{"-h"}, stderr, stderr)
 		return 2
 	}
 	if args[0] == "--version" || args[0] == "-version" {
@@ -132,64 +133,34 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 		return 0
 	}
 
-	if args[0] == "help" {
-		c, rest := findCommand(args[1:])
-		if c.run != nil {
-			rest = nil // drop the arguments, so that the command only prints its help
-		}
-		args = slices.Concat(strings.Fields(c.name), rest, []string{"-h"})
+	err := newTree(stdout, stderr).Run(ctx, append([]string{"refdesk"}, args...))
+	if reported, ok := errors.AsType[cli.ExitCoder](err); ok {
+		return reported.ExitCode()
 	}
-
-	leading, args := cutNodeFlags(args)
-	c, rest := findCommand(args)
-	if c.run != nil {
-		rest = slices.Concat(leading, rest)
+	if err != nil {
+		fmt.Fprintln(stderr, "refdesk:", err)
+		return 1
 	}
+	return 0
+}
 
-	in := newInvocation(c, rest, stdout, stderr)
-	var err error
-	if c.run != nil {
-		in.warnOfIncompleteAddresses()
-		err = c.run(ctx, in)
-		in.warnOfEmptyFlags(err == nil)
-	} else {
-		err = missingSubcommand(c, rest)
-	}
-
-	prefix := strings.TrimSpace("refdesk " + in.flags.Name())
+// finish reports a command's error, and converts it to the exit status.
+func (in *invocation) finish(err error) error {
+	prefix := strings.TrimSpace("refdesk " + in.topic)
 	switch {
 	case err == nil:
-		return 0
+		return nil
 	case errors.Is(err, errAlreadyExists):
 		fmt.Fprintln(in.stdout, err)
-		return 0
-	case errors.Is(err, flag.ErrHelp):
-		printHelp(stdout, c)
-		return 0
+		return nil
 	case errors.As(err, new(usageError)):
-		fmt.Fprintf(in.stderr, "%s: %v; for help, run %s -h\n", prefix, err, strings.TrimSpace("refdesk "+c.name))
-		return 2
+		fmt.Fprintf(in.stderr, "%s: %v; for help, run %s -h\n", prefix, err, strings.TrimSpace("refdesk "+in.name))
+		return cli.Exit(err, 2)
 	}
 
 	fmt.Fprintf(in.stderr, "%s: %v\n", prefix, err)
 	if errors.Is(err, ctl.ErrNotRunning) {
 		in.printStartAdvice()
 	}
-	return 1
-}
-
-// missingSubcommand returns the usage error for a missing or unknown subcommand of c, or
-// flag.ErrHelp if help was requested.
-func missingSubcommand(c command, rest []string) error {
-	choices := lastWords(subcommands(c.name))
-	switch {
-	case len(rest) == 0:
-		return usagef("missing subcommand: %s", wording.ListWithOr(choices))
-	case slices.Contains([]string{"-h", "-help", "--help", "help"}, rest[0]):
-		return flag.ErrHelp
-	case c.name == "":
-		return usagef("unknown command %q%s", rest[0], suggestCommand(rest[0]))
-	}
-
-	return usagef("%q isn't one of %s%s", rest[0], strings.Join(choices, ", "), suggestSubcommand(c.name, rest[0], choices))
+	return cli.Exit(err, 1)
 }

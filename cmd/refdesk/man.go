@@ -13,9 +13,6 @@ import (
 )
 
 func runMan(_ context.Context, in *invocation) error {
-	if _, err := in.arguments(0, unexpectedArg); err != nil {
-		return err
-	}
 	writeMan(in.stdout)
 	return nil
 }
@@ -53,12 +50,18 @@ refdesk status
 .fi
 `, "refdesk "+buildinfo.Version)
 
-	for _, g := range groups() {
-		fmt.Fprintf(w, ".SH %q\n", strings.ToUpper(g.title))
-		for _, c := range g.commands {
-			if c.run != nil {
-				writeCommand(w, c)
-			}
+	group := ""
+	for _, cmd := range newTree(io.Discard, io.Discard).Commands {
+		if cmd.Category != group {
+			group = cmd.Category
+			fmt.Fprintf(w, ".SH %q\n", strings.ToUpper(group))
+		}
+
+		if len(cmd.Commands) == 0 {
+			writeCommand(w, helpOf(cmd))
+		}
+		for _, sub := range cmd.Commands {
+			writeCommand(w, helpOf(sub))
 		}
 	}
 
@@ -85,13 +88,13 @@ for packages.
 `, setup.ServiceDir)
 }
 
-func writeCommand(w io.Writer, c command) {
-	fmt.Fprintf(w, ".SS \"%s\"\n%s\n.IP\n.nf\n%s\n.fi\n", escapeRoff(c.synopsis()), escapeRoff(c.description()), escapeRoff(c.exampleLine()))
-	for _, o := range c.options() {
-		fmt.Fprintf(w, ".TP\n.BR %s", escapeRoff(o.name))
-		if o.value != "" {
-			fmt.Fprintf(w, ` " "\fI%s\fR`, escapeRoff(o.value))
+func writeCommand(w io.Writer, h commandHelp) {
+	fmt.Fprintf(w, ".SS \"%s\"\n%s\n.IP\n.nf\n%s\n.fi\n", escapeRoff(h.Synopsis()), escapeRoff(h.Description()), escapeRoff(h.Example()))
+	for _, o := range h.Options() {
+		fmt.Fprintf(w, ".TP\n.BR %s", escapeRoff(o.Name))
+		if o.Value != "" {
+			fmt.Fprintf(w, ` " "\fI%s\fR`, escapeRoff(o.Value))
 		}
-		fmt.Fprintf(w, "\n%s\n", escapeRoff(o.usage))
+		fmt.Fprintf(w, "\n%s\n", escapeRoff(o.Usage))
 	}
 }

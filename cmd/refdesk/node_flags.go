@@ -4,7 +4,10 @@ package main
 
 import (
 	"os"
+	"slices"
 	"strings"
+
+	"github.com/urfave/cli/v3"
 
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/setup"
@@ -16,34 +19,60 @@ const (
 	configUsage = "the node's configuration `FILE`, instead of --dir; also --config"
 )
 
-// nodeFlags defines --dir and -c, which select a node on this machine. Each implies the other,
-// unless both are given.
+// nodeFlags defines --dir and -c, which select a node on this machine.
 func (in *invocation) nodeFlags() {
-	in.dir = setup.DataDir()
-	in.configFile = setup.ConfigFile()
-	if os.Getenv(config.EnvName("desk.dir")) != "" && in.configFile != "" {
-		in.dir = dataDirOf(in.configFile)
+	in.flags.StringVar(&in.dirFlag, "dir", "", dirUsage)
+	in.flags.StringVar(&in.configFlag, "c", "", configUsage)
+	in.ignoresEmpty["dir"] = false
+	in.ignoresEmpty["c"] = false
+}
+
+// inheritNodeFlags takes over a --dir or -c that precedes the command's name, as it does in a shell
+// alias. A later one wins. They are not persistent flags, because some commands lack them, and
+// init, join, restore and demo have their own.
+func (in *invocation) inheritNodeFlags(ancestor *cli.Command) error {
+	for _, name := range helpOf(ancestor).flags.givenNames() {
+		f := in.flags.lookup(name)
+		if f == nil {
+			return usagef("%s%s", undefinedFlag, name)
+		}
+		if f.IsSet() {
+			continue
+		}
+
+		value := ancestor.String(name)
+		if err := f.Set(name, value); err != nil {
+			return err
+		}
+		in.allArgs = slices.Insert(in.allArgs, 0, dashed(name), value)
+	}
+	return nil
+}
+
+// selectNode sets dir and configFile from dirFlag, configFlag or the defaults. Each flag implies the
+// other, unless both are used.
+func (in *invocation) selectNode(byDir, byConfig bool) {
+	switch {
+	case byConfig:
+		in.configFile = in.configFlag
+	case byDir:
+		in.configFile = setup.ConfigFileIn(in.dirFlag)
+	default:
+		in.configFile = setup.ConfigFile()
 	}
 
-	in.flags.Func("dir", dirUsage, func(dir string) error {
-		in.dirFlag = dir
-		in.dir = setup.DataDirIn(dir)
-		if in.dir == dir && setup.HasDesk(dir) { // desk.dir points elsewhere
-			in.dir = dataDirOf(setup.ConfigFileIn(dir))
+	movedByEnv := os.Getenv(config.EnvName("desk.dir")) != "" && in.configFile != ""
+	switch {
+	case byDir:
+		in.dir = setup.DataDirIn(in.dirFlag)
+		if in.dir == in.dirFlag && setup.HasDesk(in.dir) { // desk.dir points elsewhere
+			in.dir = dataDirOf(setup.ConfigFileIn(in.dir))
 		}
-		if !in.given("c") {
-			in.configFile = setup.ConfigFileIn(dir)
-		}
-		return nil
-	})
-
-	in.flags.Func("c", configUsage, func(file string) error {
-		in.configFile = file
-		if !in.given("dir") {
-			in.dir = dataDirOf(file)
-		}
-		return nil
-	})
+	case byConfig || movedByEnv:
+		in.dir = dataDirOf(in.configFile)
+	default:
+		in.dir = setup.DataDir()
+	}
 }
 
 // nodeConfigFile returns the configuration file of the selected node, which may not exist.
@@ -52,24 +81,6 @@ func (in *invocation) nodeConfigFile() string {
 		return in.configFile
 	}
 	return setup.ConfigFor(in.dir)
-}
-
-// cutNodeFlags splits off the --dir and -c flags that precede the command's name, as they do in a
-// shell alias.
-func cutNodeFlags(args []string) (flags, rest []string) {
-	n := 0
-	for n < len(args) && strings.HasPrefix(args[n], "-") {
-		name, _, hasValue := strings.Cut(strings.TrimLeft(args[n], "-"), "=")
-		if name != "dir" && name != "c" && name != longConfigFlag {
-			break
-		}
-
-		n++
-		if !hasValue && n < len(args) {
-			n++
-		}
-	}
-	return args[:n], args[n:]
 }
 
 // dataDirOf returns the data directory of a configuration file. For an unreadable file it returns
@@ -83,35 +94,37 @@ func dataDirOf(file string) string {
 }
 
 // argumentsWithDir is like arguments, for a command whose last argument is a directory to create.
-// That argument may also be given as --dir.
-func (in *invocation) argumentsWithDir(limit int) ([]string, error) {
+// That argument may also be given as --dir. The result returns the arguments after parsing.
+func (in *invocation) argumentsWithDir(limit int) func() ([]string, error) {
 	dir := in.flags.String("dir", "", "alternative to the argument `DIR`")
-	args, err := in.arguments(limit, unexpectedArg)
-	switch {
-	case err != nil || *dir == "":
-		return args, err
-	case len(args) == limit:
-		return nil, usagef("specify the directory as an argument or with --dir, not both")
+	in.arguments(limit, unexpectedArg)
+
+	return func() ([]string, error) {
+		switch {
+		case *dir == "":
+			return in.args, nil
+		case len(in.args) == limit:
+			return nil, usagef("specify the directory as an argument or with --dir, not both")
+		}
+		return append(in.args, *dir), nil
 	}
-	return append(args, *dir), nil
 }
 
-// parseWithOptionalDir parses a command line whose optional argument selects the node instead of a
-// flag, by its directory or its configuration file.
-func (in *invocation) parseWithOptionalDir() error {
-	args, err := in.arguments(1, unexpectedArg)
-	if err != nil || len(args) == 0 {
-		return err
-	}
-
-	switch path := args[0]; {
+// selectNodeByArgument lets an optional argument select the node instead of a flag, by its directory
+// or its configuration file.
+func (in *invocation) selectNodeByArgument() error {
+	switch path := in.arg(); {
+	case len(in.args) == 0:
 	case in.given("dir") || in.given("c"):
 		return usagef(unexpectedArg+"; select the node with an argument or with a flag, not both", path)
 	case strings.HasSuffix(path, ".toml"):
-		return in.flags.Set("c", path)
+		in.configFlag = path
+		in.selectNode(false, true)
 	case setup.HasDesk(path):
-		return in.flags.Set("dir", path)
+		in.dirFlag = path
+		in.selectNode(true, false)
 	default:
 		return usagef("no desk found in %q", path)
 	}
+	return nil
 }

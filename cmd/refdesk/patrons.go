@@ -5,7 +5,6 @@ package main
 import (
 	"context"
 	"fmt"
-	"strings"
 
 	"refdesk/cluster/desk"
 	"refdesk/cmd/internal/node/adminapi"
@@ -36,70 +35,69 @@ func formatPatron(p desk.Patron) string {
 }
 
 // patronsList describes the directory, and lists the people who match a name.
-func patronsList(ctx context.Context, in *invocation) error {
+func patronsList(in *invocation) action {
 	asJSON := in.jsonFlag()
-	names, err := in.arguments(6, unexpectedArg)
-	if err != nil {
-		return err
-	}
+	in.arguments(6, unexpectedArg)
 
-	var r adminapi.PatronsResult
-	args := adminapi.PatronsArgs{Name: strings.Join(names, " ")}
-	if err := in.call(ctx, "patrons list", args, &r); err != nil {
-		return err
-	}
-	if *asJSON {
-		return in.printJSON(patronsJSON(r))
-	}
+	return func(ctx context.Context) error {
+		var r adminapi.PatronsResult
+		args := adminapi.PatronsArgs{Name: in.arg()}
+		if err := in.call(ctx, "patrons list", args, &r); err != nil {
+			return err
+		}
+		if *asJSON {
+			return in.printJSON(patronsJSON(r))
+		}
 
-	switch {
-	case r.Count == 0:
-		fmt.Fprintln(in.stdout, "There is no patron directory; import one with refdesk patrons import FILE.csv.")
-	case args.Name == "":
-		fmt.Fprintf(in.stdout, "%s, %s, imported %s by %s\n",
-			wording.CountPlain(int(r.Count), "person"), wording.Size(uint64(r.Size)),
-			r.At.Std().Local().Format("2006-01-02 15:04"), r.By)
-	case r.Total == 0:
-		fmt.Fprintf(in.stdout, "no matches among %s\n", wording.CountPlain(int(r.Count), "person"))
-	}
+		switch {
+		case r.Count == 0:
+			fmt.Fprintln(in.stdout, "There is no patron directory; import one with refdesk patrons import FILE.csv.")
+		case args.Name == "":
+			fmt.Fprintf(in.stdout, "%s, %s, imported %s by %s\n",
+				wording.CountPlain(int(r.Count), "person"), wording.Size(uint64(r.Size)),
+				r.At.Std().Local().Format("2006-01-02 15:04"), r.By)
+		case r.Total == 0:
+			fmt.Fprintf(in.stdout, "no matches among %s\n", wording.CountPlain(int(r.Count), "person"))
+		}
 
-	for _, p := range r.Found {
-		fmt.Fprintln(in.stdout, formatPatron(p))
-	}
+		for _, p := range r.Found {
+			fmt.Fprintln(in.stdout, formatPatron(p))
+		}
 
-	if more := r.Total - len(r.Found); more > 0 {
-		fmt.Fprintf(in.stdout, "… and %s more\n", wording.CountPlain(more, "person"))
+		if more := r.Total - len(r.Found); more > 0 {
+			fmt.Fprintf(in.stdout, "… and %s more\n", wording.CountPlain(more, "person"))
+		}
+		return nil
 	}
-	return nil
 }
 
 // patronsRemove removes a person until the next import.
-func patronsRemove(ctx context.Context, in *invocation) error {
-	names, err := in.arguments(6, unexpectedArg)
-	if err != nil {
-		return err
-	}
-	if len(names) == 0 {
-		return usagef("specify the patron to remove by email address, library ID or full name")
-	}
+func patronsRemove(in *invocation) action {
+	in.arguments(6, unexpectedArg)
 
-	removed, err := runJob[int](ctx, in, "patrons remove", adminapi.PatronsArgs{Name: strings.Join(names, " ")})
-	if err != nil {
-		return err
-	}
+	return func(ctx context.Context) error {
+		if len(in.args) == 0 {
+			return usagef("specify the patron to remove by email address, library ID or full name")
+		}
 
-	fmt.Fprintf(in.stdout, "Removed %s from the patron directory. They will be added again if they are in the next file you import.\n",
-		wording.CountPlain(removed, "person"))
-	return nil
+		removed, err := runJob[int](ctx, in, "patrons remove", adminapi.PatronsArgs{Name: in.arg()})
+		if err != nil {
+			return err
+		}
+
+		fmt.Fprintf(in.stdout, "Removed %s from the patron directory. They will be added again if they are in the next file you import.\n",
+			wording.CountPlain(removed, "person"))
+		return nil
+	}
 }
 
 // patronsClear empties the directory.
-func patronsClear(ctx context.Context, in *invocation) error {
+func patronsClear(in *invocation) action {
 	library := in.flags.String("library", "",
 		"`ID` of the library whose directory to clear (default: all libraries)")
-	if _, err := in.arguments(0, unexpectedArg); err != nil {
-		return err
+
+	return func(ctx context.Context) error {
+		return in.do(ctx, "patrons clear", adminapi.PatronsArgs{Library: *library},
+			"The patron directory is now empty on every running node. Earlier backups still contain it.")
 	}
-	return in.do(ctx, "patrons clear", adminapi.PatronsArgs{Library: *library},
-		"The patron directory is now empty on every running node. Earlier backups still contain it.")
 }

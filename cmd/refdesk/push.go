@@ -11,25 +11,24 @@ import (
 	"refdesk/cmd/internal/node/adminapi"
 )
 
-func pushTest(ctx context.Context, in *invocation) error {
-	names, err := in.arguments(1, "push test takes one account; unexpected argument %q")
-	if err != nil {
-		return err
-	}
+func pushTest(in *invocation) action {
+	in.arguments(1, "push test takes one account; unexpected argument %q")
 
-	var probes []adminapi.PushProbe
-	account := strings.ToLower(strings.TrimSpace(strings.Join(names, "")))
-	if err := in.call(ctx, "push test", adminapi.ByID{ID: account}, &probes); err != nil {
-		return err
-	}
-
-	for _, p := range probes {
-		fmt.Fprintln(in.stdout, describePushProbe(p))
-		if p.Error != "" {
-			err = errors.New("the push test failed")
+	return func(ctx context.Context) (err error) {
+		var probes []adminapi.PushProbe
+		account := strings.ToLower(strings.TrimSpace(in.arg()))
+		if err := in.call(ctx, "push test", adminapi.ByID{ID: account}, &probes); err != nil {
+			return err
 		}
+
+		for _, p := range probes {
+			fmt.Fprintln(in.stdout, describePushProbe(p))
+			if p.Error != "" {
+				err = errors.New("the push test failed")
+			}
+		}
+		return err
 	}
-	return err
 }
 
 func describePushProbe(p adminapi.PushProbe) string {

@@ -11,32 +11,32 @@ import (
 	"refdesk/cmd/internal/node/rekey"
 )
 
-func runRekey(ctx context.Context, in *invocation) error {
+func runRekey(in *invocation) action {
 	in.quietFlag()
-	if _, err := in.arguments(0, unexpectedArg); err != nil {
-		return err
-	}
-	old, resealed, err := rekey.Rotate(ctx, in.dir, in.progress.update, func(warning string) {
+
+	return func(ctx context.Context) error {
+		old, resealed, err := rekey.Rotate(ctx, in.dir, in.progress.update, func(warning string) {
+			in.progress.end()
+			fmt.Fprintln(in.stderr, warning)
+		})
 		in.progress.end()
-		fmt.Fprintln(in.stderr, warning)
-	})
-	in.progress.end()
-	if err != nil {
-		return err
-	}
+		if err != nil {
+			return err
+		}
 
-	fmt.Fprintln(in.stdout, "The desk has a new key, and its nodes have new certificates.")
-	if resealed {
-		fmt.Fprintln(in.stdout, "Stored secrets are now encrypted with the new key.")
-	} else {
-		fmt.Fprintln(in.stdout, "Stored secrets, including new ones, are still encrypted with the old key. They will be re-encrypted",
-			"automatically once all nodes run this release and none is on hold; see refdesk status.")
-	}
+		fmt.Fprintln(in.stdout, "The desk has a new key, and its nodes have new certificates.")
+		if resealed {
+			fmt.Fprintln(in.stdout, "Stored secrets are now encrypted with the new key.")
+		} else {
+			fmt.Fprintln(in.stdout, "Stored secrets, including new ones, are still encrypted with the old key. They will be re-encrypted",
+				"automatically once all nodes run this release and none is on hold; see refdesk status.")
+		}
 
-	fmt.Fprintf(in.stdout, `Store a copy of %s somewhere safe, such as the library's password manager: new backups can only be opened with it.
+		fmt.Fprintf(in.stdout, `Store a copy of %s somewhere safe, such as the library's password manager: new backups can only be opened with it.
 Keep the old key there too, as long as you keep older backups. It is in %s.
 If the old key was stolen along with a disk or a backup, also replace mail passwords, webhooks and two-factor secrets.
 The manual has the full list: docs/operations/backup.md, "Rotate the desk key".
 `, filepath.Join(in.dir, keyring.File), old)
-	return nil
+		return nil
+	}
 }

@@ -15,10 +15,6 @@ import (
 
 // runReload makes the local node reload its configuration and prints the result.
 func runReload(ctx context.Context, in *invocation) error {
-	if _, err := in.arguments(0, unexpectedArg); err != nil {
-		return err
-	}
-
 	var r adminapi.Reloaded
 	err := in.call(ctx, "reload", nil, &r)
 	if errors.Is(err, ctl.ErrNotRunning) { // the node may use another data directory

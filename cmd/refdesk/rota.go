@@ -18,14 +18,12 @@ func (in *invocation) rotaFlag(department *string) {
 	in.flags.StringVar(department, "department", "", "department that the rota belongs to (default: the desk's default department)")
 }
 
-// namedRota parses a command line that only names a department, and returns that department's rota.
-func (in *invocation) namedRota(ctx context.Context) (adminapi.RotaResult, error) {
-	var department string
-	in.rotaFlag(&department)
-	if _, err := in.arguments(0, "unexpected argument %q; specify the department with --department"); err != nil {
-		return adminapi.RotaResult{}, err
-	}
-	return fetchRota(ctx, in, department)
+// onlyRotaFlag is rotaFlag for a command that takes no arguments.
+func (in *invocation) onlyRotaFlag() (department *string) {
+	department = new("")
+	in.rotaFlag(department)
+	in.arguments(0, "unexpected argument %q; specify the department with --department")
+	return department
 }
 
 func fetchRota(ctx context.Context, in *invocation, department string) (r adminapi.RotaResult, err error) {
@@ -73,35 +71,43 @@ func (in *invocation) printDays(days []rota.DutyPreviewDay) {
 	}
 }
 
-func rotaList(ctx context.Context, in *invocation) error {
+func rotaList(in *invocation) action {
 	asJSON := in.jsonFlag()
-	r, err := in.namedRota(ctx)
-	if err != nil {
-		return err
-	}
-	if *asJSON {
-		return in.printJSON(jsonList(r.Rota.Shifts, shiftJSON))
-	}
-	if len(r.Rota.Shifts) == 0 {
-		fmt.Fprintf(in.stdout, "%s has no rota: everybody is on duty while it is open.\n", r.Department.Name)
-		return nil
-	}
+	department := in.onlyRotaFlag()
 
-	w := in.table("WHO\tWHEN\tWHERE")
-	for i := range r.Rota.Shifts {
-		shift := &r.Rota.Shifts[i]
-		fmt.Fprintf(w, "%s\t%s\t%s\n", shift.Staff, rota.Describe(shift), shift.Location)
+	return func(ctx context.Context) error {
+		r, err := fetchRota(ctx, in, *department)
+		if err != nil {
+			return err
+		}
+		if *asJSON {
+			return in.printJSON(jsonList(r.Rota.Shifts, shiftJSON))
+		}
+		if len(r.Rota.Shifts) == 0 {
+			fmt.Fprintf(in.stdout, "%s has no rota: everybody is on duty while it is open.\n", r.Department.Name)
+			return nil
+		}
+
+		w := in.table("WHO\tWHEN\tWHERE")
+		for i := range r.Rota.Shifts {
+			shift := &r.Rota.Shifts[i]
+			fmt.Fprintf(w, "%s\t%s\t%s\n", shift.Staff, rota.Describe(shift), shift.Location)
+		}
+		return w.Flush()
 	}
-	return w.Flush()
 }
 
-func rotaClear(ctx context.Context, in *invocation) error {
-	r, err := in.namedRota(ctx)
-	if err != nil {
-		return err
-	}
+func rotaClear(in *invocation) action {
+	department := in.onlyRotaFlag()
 
-	command := desk.EncodeCommand(nil, &desk.SetRota{Department: r.Rota.Department, Version: r.Rota.Version})
-	return in.do(ctx, "rota set", adminapi.RotaSetArgs{Command: command},
-		r.Department.Name+" has no rota any more: everybody is on duty while it is open.")
+	return func(ctx context.Context) error {
+		r, err := fetchRota(ctx, in, *department)
+		if err != nil {
+			return err
+		}
+
+		command := desk.EncodeCommand(nil, &desk.SetRota{Department: r.Rota.Department, Version: r.Rota.Version})
+		return in.do(ctx, "rota set", adminapi.RotaSetArgs{Command: command},
+			r.Department.Name+" has no rota any more: everybody is on duty while it is open.")
+	}
 }

@@ -15,34 +15,36 @@ import (
 	"refdesk/cmd/internal/setup"
 )
 
-func runSearchModel(ctx context.Context, in *invocation) error {
+func runSearchModel(in *invocation) action {
 	from := in.flags.String("from", "", "install model.safetensors and vocab.txt from this `DIR` instead of downloading them")
 	in.quietFlag()
-	action, err := in.argument(unexpectedArg, "specify install or remove")
-	switch {
-	case err != nil:
-		return err
-	case action != "install" && action != "remove":
-		return usagef("%q isn't one of install, remove", action)
-	case in.given("from") && (action == "remove" || *from == ""):
-		return usagef("--from needs a directory, and applies only to install")
-	}
+	in.argument(unexpectedArg, "specify install or remove")
 
-	if _, err := os.Stat(filepath.Join(in.dir, keyring.File)); err != nil {
-		return fmt.Errorf("find the node's data directory: %w; specify --dir, or use sudo", err)
-	}
+	return func(ctx context.Context) error {
+		verb := in.arg()
+		switch {
+		case verb != "install" && verb != "remove":
+			return usagef("%q isn't one of install, remove", verb)
+		case in.given("from") && (verb == "remove" || *from == ""):
+			return usagef("--from needs a directory, and applies only to install")
+		}
 
-	if action == "remove" {
-		if err := searcher.RemoveModel(in.dir); err != nil {
+		if _, err := os.Stat(filepath.Join(in.dir, keyring.File)); err != nil {
+			return fmt.Errorf("find the node's data directory: %w; specify --dir, or use sudo", err)
+		}
+
+		if verb == "remove" {
+			if err := searcher.RemoveModel(in.dir); err != nil {
+				return err
+			}
+			return reloadSearchModel(ctx, in, "The search model was removed from this node.")
+		}
+
+		if err := installSearchModel(ctx, in, *from); err != nil {
 			return err
 		}
-		return reloadSearchModel(ctx, in, "The search model was removed from this node.")
+		return reloadSearchModel(ctx, in, "The search model is installed on this node. refdesk status shows when it is ready.")
 	}
-
-	if err := installSearchModel(ctx, in, *from); err != nil {
-		return err
-	}
-	return reloadSearchModel(ctx, in, "The search model is installed on this node. refdesk status shows when it is ready.")
 }
 
 func installSearchModel(ctx context.Context, in *invocation, from string) error {

@@ -26,8 +26,13 @@ import (
 	"refdesk/cmd/internal/shell"
 )
 
-func runServe(ctx context.Context, in *invocation) (err error) {
-	if err := in.parseWithOptionalDir(); err != nil {
+func runServe(in *invocation) action {
+	in.arguments(1, unexpectedArg)
+	return func(ctx context.Context) error { return serve(ctx, in) }
+}
+
+func serve(ctx context.Context, in *invocation) (err error) {
+	if err := in.selectNodeByArgument(); err != nil {
 		return err
 	}
 

@@ -15,36 +15,36 @@ import (
 )
 
 // runSettings lists the settings of the desk on this machine, explains one, or changes it.
-func runSettings(ctx context.Context, in *invocation) error {
+func runSettings(in *invocation) action {
 	asJSON := in.jsonFlag()
 	yes := in.flags.Bool("yes", false, "turn on "+desk.CampusOnlySetting+" even if that locks staff out")
-	args, err := in.arguments(2, "unexpected argument %q; put a value with spaces in quotes")
-	if err != nil {
-		return err
-	}
-	if len(args) == 0 {
-		return listSettings(ctx, in, *asJSON)
-	}
+	in.arguments(2, "unexpected argument %q; put a value with spaces in quotes")
 
-	s, err := findSetting(args[0])
-	if err != nil {
-		return err
-	}
-	if len(args) == 2 {
-		return changeSetting(ctx, in, s, args[1], *asJSON, *yes)
-	}
+	return func(ctx context.Context) error {
+		if len(in.args) == 0 {
+			return listSettings(ctx, in, *asJSON)
+		}
 
-	stored, err := storedSetting(ctx, in, s)
-	if err != nil {
-		return err
-	}
+		s, err := findSetting(in.args[0])
+		if err != nil {
+			return err
+		}
+		if len(in.args) == 2 {
+			return changeSetting(ctx, in, s, in.args[1], *asJSON, *yes)
+		}
 
-	v := newSettingView(s, stored)
-	if *asJSON {
-		return in.printJSON(v)
+		stored, err := storedSetting(ctx, in, s)
+		if err != nil {
+			return err
+		}
+
+		v := newSettingView(s, stored)
+		if *asJSON {
+			return in.printJSON(v)
+		}
+		fmt.Fprintf(in.stdout, "%s is %s\nDescription: %s.\nAccepts %s.\n", v.Name, v.Value, v.Description, v.Accepts)
+		return nil
 	}
-	fmt.Fprintf(in.stdout, "%s is %s\nDescription: %s.\nAccepts %s.\n", v.Name, v.Value, v.Description, v.Accepts)
-	return nil
 }
 
 // findSetting looks up a setting. It also accepts "clocks.", the configuration file's spelling.

@@ -25,43 +25,42 @@ type statusReport struct {
 	Running bool `json:"running"` // the node responded
 }
 
-func runStatus(ctx context.Context, in *invocation) error {
+func runStatus(in *invocation) action {
 	asJSON := in.flags.Bool("json", false, "print the result as JSON")
 	readyOnly := in.flags.Bool("ready", false,
 		"for health checks: succeed if the node is serving and has a quorum, even if it lists problems")
-	if _, err := in.arguments(0, unexpectedArg); err != nil {
-		return err
-	}
 
-	ctx, cancel := context.WithTimeout(ctx, 20*time.Second) // longer than the node's own timeout
-	defer cancel()
+	return func(ctx context.Context) error {
+		ctx, cancel := context.WithTimeout(ctx, 20*time.Second) // longer than the node's own timeout
+		defer cancel()
 
-	var s health.Status
-	err := in.call(ctx, "status", nil, &s)
-	if errors.Is(err, ctl.ErrNotRunning) {
-		err = explainNotRunning(in.dir, in.nodeConfigFile(), err)
-	}
+		var s health.Status
+		err := in.call(ctx, "status", nil, &s)
+		if errors.Is(err, ctl.ErrNotRunning) {
+			err = explainNotRunning(in.dir, in.nodeConfigFile(), err)
+		}
 
-	if err != nil && *asJSON {
-		s = health.Status{Problems: []string{err.Error()}, Nodes: []health.NodeStatus{}, Error: err.Error()}
-		return errors.Join(in.printJSON(statusReport{Status: s}), err)
-	}
-	if err != nil {
-		return err
-	}
+		if err != nil && *asJSON {
+			s = health.Status{Problems: []string{err.Error()}, Nodes: []health.NodeStatus{}, Error: err.Error()}
+			return errors.Join(in.printJSON(statusReport{Status: s}), err)
+		}
+		if err != nil {
+			return err
+		}
 
-	verdict := problemsError(s)
-	if *readyOnly {
-		verdict = readinessError(s)
-	}
+		verdict := problemsError(s)
+		if *readyOnly {
+			verdict = readinessError(s)
+		}
 
-	switch {
-	case *asJSON:
-		return errors.Join(in.printJSON(statusReport{Status: s, Running: true}), verdict)
-	case *readyOnly:
-		return verdict
+		switch {
+		case *asJSON:
+			return errors.Join(in.printJSON(statusReport{Status: s, Running: true}), verdict)
+		case *readyOnly:
+			return verdict
+		}
+		return cmp.Or(printStatus(in, s), verdict)
 	}
-	return cmp.Or(printStatus(in, s), verdict)
 }
 
 func readinessError(s health.Status) error {
@@ -121,9 +120,9 @@ func printStatus(in *invocation, s health.Status) error {
 	}
 	fmt.Fprintln(in.stdout, s.SearchModelSummary())
 
-	fmt.Fprintf(in.stdout, "Asked: %s. Leader: %s. Term %d, feature level %d, event %d of epoch %d, refdesk %s.\n\n",
+	fmt.Fprintf(in.stdout, "Reporting node: %s. Leader: %s. Term %d, feature level %d, event %d of epoch %d, refdesk %s.\n\n",
 		s.ID, cmp.Or(s.Leader, "nobody"), s.Term, s.Level, s.Seq, s.Epoch, s.Version)
-	w := in.table("NODE\tPART\tSTATE\tBEHIND\tLEVEL\tDISK FREE\tADDRESS\tVERSION")
+	w := in.table("NODE\tROLE\tSTATE\tBEHIND\tLEVEL\tDISK FREE\tADDRESS\tVERSION")
 	for _, n := range s.Nodes {
 		role := "catches up"
 		state := "up"

@@ -56,3 +56,27 @@ func TestStatusMentionsMissingBackups(t *testing.T) {
 		}
 	}
 }
+
+// Scripts read the table by position, as the README does to find the leader.
+func TestStatusNodeTable(t *testing.T) {
+	var out bytes.Buffer
+	err := printStatus(&invocation{stdout: &out}, health.Status{ID: "n1", Leader: "n0", Nodes: []health.NodeStatus{
+		{ID: "n0", Up: true, Voter: true, Leader: true},
+		{ID: "n1", Up: true, Voter: true},
+		{ID: "n2", Up: true},
+	}})
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	got := strings.Join(strings.Fields(out.String()), " ")
+	for _, want := range []string{
+		"Reporting node: n1. Leader: n0.",
+		"NODE ROLE STATE BEHIND LEVEL DISK FREE ADDRESS VERSION",
+		"n0 leads up", "n1 votes up", "n2 catches up up",
+	} {
+		if !strings.Contains(got, want) {
+			t.Errorf("got %q, want it to contain %q", got, want)
+		}
+	}
+}

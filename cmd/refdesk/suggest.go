@@ -3,7 +3,6 @@
 package main
 
 import (
-	"flag"
 	"maps"
 	"slices"
 	"strings"
@@ -71,21 +70,23 @@ func suggestSubcommand(parent, word string, choices []string) string {
 
 // suggestDir is like suggest, for an unexpected argument that names a desk's directory.
 func (in *invocation) suggestDir(arg string) string {
-	if in.flags.Lookup("c") == nil || !setup.HasDesk(arg) {
+	if in.flags.lookup("c") == nil || !setup.HasDesk(arg) {
 		return ""
 	}
 	return didYouMean("--dir ", shell.Word(arg))
 }
 
-// suggestFlag is like suggest, for an error from the flag package.
+// suggestFlag is like suggest, for an error from parsing flags.
 func (in *invocation) suggestFlag(err error) string {
-	typo, ok := strings.CutPrefix(err.Error(), "flag provided but not defined: -")
+	typo, ok := strings.CutPrefix(err.Error(), undefinedFlag)
 	if !ok {
 		return ""
 	}
 
 	var names []string
-	in.flags.VisitAll(func(f *flag.Flag) { names = append(names, f.Name) })
+	for _, f := range *in.flags {
+		names = append(names, f.Names()...)
+	}
 	return didYouMean("--", config.ClosestName(strings.ToLower(typo), names))
 }
 

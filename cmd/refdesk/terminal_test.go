@@ -13,7 +13,7 @@ func TestOutputEscapesControlCharacters(t *testing.T) {
 	const want = `a\u001b[2J\u000d\u009b\u202e` + "\tمرحبا\n"
 
 	var stdout, stderr strings.Builder
-	in := newInvocation(command{name: "faq"}, nil, &stdout, &stderr)
+	in := newInvocation(command{name: "faq"}, &stdout, &stderr)
 	fmt.Fprint(in.stdout, text)
 	fmt.Fprint(in.stderr, text)
 	if stdout.String() != want || stderr.String() != want {

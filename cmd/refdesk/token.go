@@ -10,10 +10,6 @@ import (
 )
 
 func runToken(ctx context.Context, in *invocation) error {
-	if _, err := in.arguments(0, unexpectedArg); err != nil {
-		return err
-	}
-
 	var r peers.TokenResult
 	if err := in.call(ctx, "join token", nil, &r); err != nil {
 		return err

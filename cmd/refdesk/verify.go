@@ -11,47 +11,46 @@ import (
 )
 
 // runVerify checks the integrity of a running desk or a backup.
-func runVerify(ctx context.Context, in *invocation) error {
+func runVerify(in *invocation) action {
 	key := in.flags.String("key", "",
 		"key `FILE` of the backed-up desk, or - for standard input; without it, only checksums are verified")
 	word := in.flags.String("erased", "", "only check that `WORD` appears nowhere on this node's disk")
 	asJSON := in.flags.Bool("json", false, "print the result as JSON")
 	in.quietFlag()
-	names, err := in.arguments(1, unexpectedArg)
-	if err != nil {
-		return err
-	}
+	in.arguments(1, unexpectedArg)
 
-	var r verify.Result
-	switch {
-	case len(names) > 0 && *word != "":
-		return usagef("--erased only checks a running node; erasure does not affect earlier backups")
-	case len(names) > 0:
-		r, err = verify.Backup(ctx, names[0], *key, "", in.progress.update)
-	default:
-		r, err = runJob[verify.Result](ctx, in, "verify", verify.Args{Erased: *word})
-	}
+	return func(ctx context.Context) (err error) {
+		var r verify.Result
+		switch {
+		case len(in.args) > 0 && *word != "":
+			return usagef("--erased only checks a running node; erasure does not affect earlier backups")
+		case len(in.args) > 0:
+			r, err = verify.Backup(ctx, in.args[0], *key, "", in.progress.update)
+		default:
+			r, err = runJob[verify.Result](ctx, in, "verify", verify.Args{Erased: *word})
+		}
 
-	in.progress.end()
-	if err != nil {
-		return err
-	}
-
-	if *asJSON {
-		if err := in.printJSON(r); err != nil {
+		in.progress.end()
+		if err != nil {
 			return err
 		}
-	} else {
-		printVerification(in.stdout, r)
-	}
 
-	switch n := len(r.Objections); {
-	case n == 0:
-		return nil
-	case r.Erased:
-		return fmt.Errorf("the word is still there; occurrences: %d", n)
-	default:
-		return fmt.Errorf("verification failed; problems: %d", n)
+		if *asJSON {
+			if err := in.printJSON(r); err != nil {
+				return err
+			}
+		} else {
+			printVerification(in.stdout, r)
+		}
+
+		switch n := len(r.Objections); {
+		case n == 0:
+			return nil
+		case r.Erased:
+			return fmt.Errorf("the word is still there; occurrences: %d", n)
+		default:
+			return fmt.Errorf("verification failed; problems: %d", n)
+		}
 	}
 }
 

@@ -13,24 +13,24 @@ import (
 	"refdesk/cmd/internal/licences"
 )
 
-func runVersion(_ context.Context, in *invocation) error {
+func runVersion(in *invocation) action {
 	all := in.flags.Bool("licences", false, "print the licences of refdesk and its dependencies")
-	if _, err := in.arguments(0, unexpectedArg); err != nil {
-		return err
-	}
-	if *all {
-		_, err := io.WriteString(in.stdout, licences.Text)
-		return err
-	}
 
-	fmt.Fprintf(in.stdout, "refdesk %s\n%s %s/%s\n", buildinfo.Version, runtime.Version(), runtime.GOOS, runtime.GOARCH)
-	info, ok := debug.ReadBuildInfo()
-	if !ok {
+	return func(context.Context) error {
+		if *all {
+			_, err := io.WriteString(in.stdout, licences.Text)
+			return err
+		}
+
+		fmt.Fprintf(in.stdout, "refdesk %s\n%s %s/%s\n", buildinfo.Version, runtime.Version(), runtime.GOOS, runtime.GOARCH)
+		info, ok := debug.ReadBuildInfo()
+		if !ok {
+			return nil
+		}
+
+		for _, m := range info.Deps {
+			fmt.Fprintf(in.stdout, "%s %s\n", m.Path, m.Version)
+		}
 		return nil
 	}
-
-	for _, m := range info.Deps {
-		fmt.Fprintf(in.stdout, "%s %s\n", m.Path, m.Version)
-	}
-	return nil
 }

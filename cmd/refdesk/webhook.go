@@ -11,7 +11,7 @@ import (
 	"refdesk/cmd/internal/node/adminapi"
 )
 
-func webhookAdd(ctx context.Context, in *invocation) error {
+func webhookAdd(in *invocation) action {
 	var known []string
 	for _, t := range desk.WebhookTypes() {
 		known = append(known, string(t))
@@ -22,67 +22,67 @@ func webhookAdd(ctx context.Context, in *invocation) error {
 	f.StringVar((*string)(&a.Kind), "kind", string(desk.WebhookJSON), "payload format: webhook (JSON), teams, slack, googlechat, ntfy or matrix")
 	f.StringVar(&a.ID, "id", "", "short name for the webhook (default: derived from the URL)")
 	events := f.String("events", "",
-		"comma-separated events to send: "+strings.Join(known, ", ")+" (default: all for --kind webhook, otherwise alarm)")
+		"comma-separated events to send: "+strings.Join(known, ", ")+" (default: all but help.requested for --kind webhook, otherwise alarm)")
 	f.StringVar(&a.Department, "department", "", "only send events of the department with this `ID`")
 	f.BoolVar(&a.Text, "text", false, "include the text of patron and staff messages")
 	f.StringVar(&a.Room, "room", "", "Matrix room ID, starting with !")
 	token := f.String("token-file", "", "read the Matrix access token from the first line of `FILE` (- for standard input)")
 	ifNotExists := in.ifNotExistsFlag()
-	address, err := in.argument(unexpectedArg, "specify the webhook URL, such as https://hooks.example/abc")
-	if err != nil {
-		return err
-	}
-	if *ifNotExists && strings.TrimSpace(a.ID) == "" {
-		return usagef("--if-not-exists needs --id")
-	}
+	in.argument(unexpectedArg, "specify the webhook URL, such as https://hooks.example/abc")
 
-	a.URL = address
-	for _, t := range splitCommas(*events) {
-		a.Types = append(a.Types, desk.WebhookType(t))
-	}
-
-	if len(a.Types) == 0 {
-		a.Types = desk.WebhookTypes()
-		if !strings.EqualFold(string(a.Kind), string(desk.WebhookJSON)) {
-			a.Types = []desk.WebhookType{desk.WebhookAlert}
+	return func(ctx context.Context) (err error) {
+		address := in.arg()
+		if *ifNotExists && strings.TrimSpace(a.ID) == "" {
+			return usagef("--if-not-exists needs --id")
 		}
-	}
 
-	a.Token, err = readSecretLine(*token)
-	if err != nil {
-		return err
-	}
+		a.URL = address
+		for _, t := range splitCommas(*events) {
+			a.Types = append(a.Types, desk.WebhookType(t))
+		}
 
-	var result adminapi.WebhookResult
-	if err := in.call(ctx, "webhook add", a, &result); err != nil {
-		return skipExisting(*ifNotExists, a.ID, err)
-	}
-	if result.Secret != "" {
-		fmt.Fprintf(in.stdout, "The webhook %s signs its messages with this secret, which isn't shown again:\n%s\n",
-			result.ID, result.Secret)
-	}
-	if result.Problem != "" {
-		fmt.Fprintln(in.stderr, result.Problem)
-	}
+		if len(a.Types) == 0 {
+			a.Types = desk.DefaultWebhookTypes()
+			if !strings.EqualFold(string(a.Kind), string(desk.WebhookJSON)) {
+				a.Types = []desk.WebhookType{desk.WebhookAlert}
+			}
+		}
 
-	fmt.Fprintf(in.stdout, "Next: refdesk webhook test %s\n", result.ID)
-	return nil
+		a.Token, err = readSecretLine(*token)
+		if err != nil {
+			return err
+		}
+
+		var result adminapi.WebhookResult
+		if err := in.call(ctx, "webhook add", a, &result); err != nil {
+			return skipExisting(*ifNotExists, a.ID, err)
+		}
+		if result.Secret != "" {
+			fmt.Fprintf(in.stdout, "The webhook %s signs its messages with this secret, which isn't shown again:\n%s\n",
+				result.ID, result.Secret)
+		}
+		if result.Problem != "" {
+			fmt.Fprintln(in.stderr, result.Problem)
+		}
+
+		fmt.Fprintf(in.stdout, "Next: refdesk webhook test %s\n", result.ID)
+		return nil
+	}
 }
 
-func webhookList(ctx context.Context, in *invocation) error {
+func webhookList(in *invocation) action {
 	asJSON := in.jsonFlag()
-	if _, err := in.arguments(0, unexpectedArg); err != nil {
-		return err
-	}
 
-	const heading = "ID\tKIND\tTO\tEVENTS\tWAITING\tLAST ANSWER"
-	return printList(ctx, in, "webhook list", *asJSON, heading, func(x adminapi.WebhookResult) string {
-		answer := x.Answer
-		if x.At.IsZero() {
-			answer = "nothing sent yet"
-		}
-		return fmt.Sprintf("%s\t%s\t%s\t%s\t%d\t%s", x.ID, x.Kind, x.Host, strings.Join(x.Events, " "), x.Waiting, answer)
-	})
+	return func(ctx context.Context) error {
+		const heading = "ID\tKIND\tTO\tEVENTS\tWAITING\tLAST ANSWER"
+		return printList(ctx, in, "webhook list", *asJSON, heading, func(x adminapi.WebhookResult) string {
+			answer := x.Answer
+			if x.At.IsZero() {
+				answer = "nothing sent yet"
+			}
+			return fmt.Sprintf("%s\t%s\t%s\t%s\t%d\t%s", x.ID, x.Kind, x.Host, strings.Join(x.Events, " "), x.Waiting, answer)
+		})
+	}
 }
 
 func webhookTest(ctx context.Context, in *invocation, id string) error {

@@ -7,6 +7,9 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/ops/chatstate"
+	"refdesk/gateway/stafftext"
+	"refdesk/gateway/wording"
 )
 
 // This file finds a next step for a typed command that did nothing and offers none itself: the command
@@ -20,6 +23,12 @@ type typedCommand struct {
 
 // withAdvice adds a next step to the answer of a typed command that needs one.
 func (cc *commandContext) withAdvice(a Response) Response {
+	if cc.typed != nil && a.Refused != nil && a.Refused.Field == desk.FieldClaim && a.Unsent == "" {
+		chat, _ := cc.chat(a.Chat)
+		if steps := cc.followUpSteps(chat); steps != nil { // claiming is only one way to deal with a missed chat
+			a.Next = cc.permittedSteps(steps)
+		}
+	}
 	if cc.typed == nil || !cc.isDeadEnd(a) {
 		return a
 	}
@@ -52,7 +61,7 @@ func (cc *commandContext) withAdvice(a Response) Response {
 func (cc *commandContext) isDeadEnd(a Response) bool {
 	cmd := cc.typed.cmd
 	switch {
-	case a.Text == "" || a.Text == alreadyHandled || a.Held || a.Preview != nil || len(a.Next)+len(a.Choices) > 0:
+	case a.Text == "" || a.Outcome == OutcomeRepeated || a.Held || a.Preview != nil || len(a.Next)+len(a.Choices) > 0:
 		return false
 	case cc.in.Delayed != 0 && !cc.typed.ran: // the answer says to type it again
 		return false
@@ -85,7 +94,7 @@ func (cc *commandContext) withoutCommandText(inv invocation) string {
 
 // fittingSteps returns the commands that do what inv attempts, in the state that its target is in.
 func (cc *commandContext) fittingSteps(inv invocation) []NextStep {
-	word := normalizeWord(inv.args)
+	word := wording.NormalizeWord(inv.args)
 	switch name := inv.cmd.name; {
 	case name == "status" && word != "":
 		if steps := cc.ticketStatusSteps(word); steps != nil {
@@ -98,7 +107,7 @@ func (cc *commandContext) fittingSteps(inv invocation) []NextStep {
 		return []NextStep{cc.formStep("Leave a note", "note", inv.number(), "TEXT")}
 	case name == "handover", name == "ask":
 		return []NextStep{cc.step("See who is online", "rota", 0)}
-	case name == HistoryCommand && word != "" && parseReference(word) == 0:
+	case name == stafftext.HistoryCommand && word != "" && parseReference(word) == 0:
 		return []NextStep{cc.exampleStep("Find a patron's conversations", "find", "patron:NAME")}
 	case (name == "accept" || name == "claim" || name == "join" || name == "reply") && inv.number() == 0:
 		return cc.ringingSteps(cc.snapshot())
@@ -128,19 +137,19 @@ func (cc *commandContext) fittingChatSteps(inv invocation, chat *desk.Chat) (ste
 		return cc.ticketUsageSteps(inv.cmd)
 	}
 
-	first, _ := cutWord(inv.args)
+	first, _ := wording.CutWord(inv.args)
 	passesOn := name == "assign" || (name == "forward" && !isEmailAddress(first))
 	switch {
 	case passesOn && cc.worksIn("transfer", chat):
 		return []NextStep{cc.transferStep(chat.Number, inv.args)}
-	case name == "transfer" && isOwner(chat, cc.me()):
+	case name == "transfer" && chatstate.IsOwner(chat, cc.me()):
 		offer("See who is available", "transfer")
 	case name == "close" && chat.State == desk.Closed:
 		return []NextStep{cc.step("See your open chats", "mine", 0)}
-	case name == "leave" && isOwner(chat, cc.me()):
+	case name == "leave" && chatstate.IsOwner(chat, cc.me()):
 		offer("Return it to the queue", "release")
 		offer("End it", "close")
-	case inv.cmd.run == nil && chat.State != desk.Waiting, name == "followup" && isOwner(chat, cc.me()):
+	case inv.cmd.run == nil && chat.State != desk.Waiting, name == "followup" && chatstate.IsOwner(chat, cc.me()):
 		offer("Create a ticket", "ticket")
 	case name != "undo" && !inv.cmd.appliesToChat(chat, cc.me()) && (isOffered(chat, cc.me()) || cc.isFreeToClaim(chat)):
 		return cc.chatSteps(chat)
@@ -165,7 +174,7 @@ func (cc *commandContext) transferStep(chat uint64, args string) NextStep {
 
 // canRepeat reports whether a step can include arguments as they were typed.
 func canRepeat(args string) bool {
-	return len(args) <= maxRetypedBytes && !strings.ContainsFunc(args, isLineBreak)
+	return len(args) <= maxRetypedBytes && !strings.ContainsFunc(args, wording.IsLineBreak)
 }
 
 func (cc *commandContext) fittingTicketSteps(inv invocation, ticket *desk.Ticket) (steps []NextStep) {

@@ -9,6 +9,8 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/stafftext"
+	"refdesk/gateway/wording"
 )
 
 // askForNumberFirst answers a command at the bot that has arguments but no target. It offers the whole
@@ -77,12 +79,12 @@ func (cc *commandContext) ticketUsageSteps(cmd *command) []NextStep {
 
 // cutNamedConversation splits a leading "chat 42" or "ticket 42" off text. The number is 0 if there is none.
 func cutNamedConversation(text string) (number uint64, rest string) {
-	kind, rest := cutWord(text)
+	kind, rest := wording.CutWord(text)
 	if !strings.EqualFold(kind, "chat") && !strings.EqualFold(kind, "ticket") {
 		return 0, text
 	}
 
-	word, rest := cutWord(rest)
+	word, rest := wording.CutWord(rest)
 	return parseReference(word), rest
 }
 
@@ -119,7 +121,7 @@ func (cc *commandContext) describeTarget(cmd *command, number uint64) string {
 		return chatWithPatron(chat)
 	}
 	if ticket, _ := cc.ticket(number); ticket != nil && cmd.appliesToTicket(ticket, cc.me()) {
-		return fmt.Sprintf("ticket %d from %s", number, ticketPatronName(ticket))
+		return fmt.Sprintf("ticket %d from %s", number, stafftext.TicketPatronName(ticket))
 	}
 	return ""
 }

@@ -88,10 +88,10 @@ func TestUndoAfterTransferKeepsTheAnswer(t *testing.T) {
 		"sally@1: !transfer archive; " + undo: "!redact",
 	})
 	assertLastAnswers(t, setup, map[string]string{
-		undo:                                "!redact last",
-		offered + "sally@1: Oops.; " + undo: "!redact last",
-		"ben: !note 1 Oops.; ben: !undo 1":  "!redact 1 last",
-		"Mia leaves 1; " + undo:             "!redact last",
+		"wait 1m; " + undo: "!redact last",
+		offered + "sally@1: Oops.; wait 61s; " + undo: "!redact last",
+		"ben: !note 1 Oops.; ben: !undo 1":            "!redact 1 last",
+		"Mia leaves 1; wait 1m; " + undo:              "!redact last",
 	})
 }
 
@@ -156,6 +156,7 @@ func TestSettingsAndBreaksAreMentionedSparingly(t *testing.T) {
 	assertLastAnswers(t, "", map[string]string{
 		"sally: !help":              "Settings: ",
 		"sally: !signature":         "See the commands: !help\n    | Settings: https://staff.desk.example/devices",
+		"sally: !help signature":    "Settings: ",
 		"sally: !settings":          "Settings: ",
 		"sally@1: !settings":        "Settings: ",
 		idle + "sally: lunch":       "!off 15m",

@@ -51,15 +51,6 @@ func earlierAnswersLast(all []desk.SuggestedAnswer) []desk.SuggestedAnswer {
 	return append(prepared, earlier...)
 }
 
-// HoldingReplies tells, by name, which saved replies for a chat or ticket are holding replies.
-func (c *Console) HoldingReplies(ctx context.Context, actor desk.Actor, number uint64) map[string]bool {
-	holding := map[string]bool{}
-	for _, savedReply := range c.newContext(ctx, Input{Actor: actor}).savedRepliesFor(number) {
-		holding[savedReply.Name] = savedReply.Holding
-	}
-	return holding
-}
-
 // invocationFor returns an invocation that targets the chat or ticket with the given number.
 func (cc *commandContext) invocationFor(number uint64) invocation {
 	if chat, _ := cc.chat(number); chat == nil {
@@ -96,7 +87,7 @@ func (cc *commandContext) answers(number uint64, question string, maxReplies int
 		case desk.SuggestedFAQ:
 			p.Text = faqAnswerText(p.Text, cc.faqLink(p.Slug))
 		case desk.SuggestedSavedReply:
-			m := translationNameRE.FindStringSubmatch(p.Title)
+			m := translationNameRE().FindStringSubmatch(p.Title)
 			if m != nil && slices.ContainsFunc(replies, func(x *desk.SavedReply) bool { return x.Name == m[1] }) {
 				p.Title = m[1]
 			}
@@ -146,7 +137,7 @@ const maxAnswerLen = 3000
 
 // listAnswers lists the suggested answers to a question. Picking an entry shows its text.
 func listAnswers(cc *commandContext, inv invocation) Response {
-	question := desk.CutBytes(wording.OneLine(inv.args), 4*desk.MaxText)
+	question := answersQuestion(inv.args)
 	if inv.number() == 0 && question == "" {
 		return cc.answerf("The question is missing. Add a chat's number or a few words, such as: !answers renew online.")
 	}
@@ -177,6 +168,14 @@ func listAnswers(cc *commandContext, inv invocation) Response {
 		return intro
 	}
 
+	return cc.withList(cc.answersList(inv, all), intro)
+}
+
+// answersList returns the list of suggested answers for inv's chat or ticket, if it has one.
+func (cc *commandContext) answersList(inv invocation, all []desk.SuggestedAnswer) *numberedList {
+	chat, _ := cc.chat(inv.chat)
+	canSend := chat != nil && isActiveParticipant(chat, cc.me()) && cc.canPropose()
+
 	l := &numberedList{kind: answerList, target: inv.number()}
 	for _, p := range all {
 		if p.Kind == desk.SuggestedStaffFAQ {
@@ -186,9 +185,13 @@ func listAnswers(cc *commandContext, inv invocation) Response {
 
 		e := proposalEntry(p, cc.now)
 		e.text = previewNotice + " To use it, copy it into your reply.\n" + e.text
+		e.outcome = OutcomePreviewed
+		if p.Kind == desk.SuggestedFAQ && canSend {
+			e = listEntry{label: e.label, value: p.Slug, command: "faq", args: "show"} // which proposes it
+		}
 		l.entries = append(l.entries, e)
 	}
-	return cc.withList(l, intro)
+	return l
 }
 
 // IndexProgress returns a sentence while the search index is filling, and otherwise "".
@@ -210,7 +213,7 @@ func (cc *commandContext) indexProgress() string {
 // proposalEntry formats a suggested answer as a list entry. An earlier answer may hold details of
 // its own patron, so it is labelled, and shown either whole or not at all.
 func proposalEntry(p desk.SuggestedAnswer, now desk.Time) listEntry {
-	title := inline(p.Title, 120)
+	title := wording.Inline(p.Title, 120)
 	if p.Kind == desk.SuggestedPastAnswer {
 		origin := fmt.Sprintf("to another patron by %s, %s", cmp.Or(p.By, "staff"), wording.Ago(now, p.At))
 		return listEntry{
@@ -221,7 +224,7 @@ func proposalEntry(p desk.SuggestedAnswer, now desk.Time) listEntry {
 
 	what := map[desk.SuggestedAnswerSource]string{desk.SuggestedFAQ: "FAQ", desk.SuggestedSavedReply: "saved reply"}[p.Kind]
 	return listEntry{
-		label: fmt.Sprintf("%s (%s): %s", title, what, quoted(p.Text, 160)),
+		label: fmt.Sprintf("%s (%s): %s", title, what, wording.Quoted(p.Text, 160)),
 		text:  wording.Truncate(p.Text, maxAnswerLen),
 	}
 }

@@ -6,11 +6,13 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"refdesk/gateway/wording"
 )
 
 // isNumber reports whether a word is a number, with or without a full stop after it.
 func isNumber(word string) bool {
-	_, ok := parseNumber(normalizeWord(word))
+	_, ok := parseNumber(wording.NormalizeWord(word))
 	return ok
 }
 
@@ -25,7 +27,7 @@ func trimFullStop(text string) string {
 
 // parseMinutes parses a number of minutes: "3", "3m", "3 min".
 func parseMinutes(text string) (uint64, bool) {
-	first, more := cutWord(strings.ToLower(strings.TrimSpace(text)))
+	first, more := wording.CutWord(strings.ToLower(strings.TrimSpace(text)))
 	n, ok := parseNumber(strings.TrimRight(first, ".,"))
 	if !ok {
 		for _, unit := range []string{"minutes", "min", "m"} {

@@ -9,20 +9,21 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/wording"
 )
 
 // notForPatrons begins the answer to text at the bot.
-var notForPatrons = refusal(notSent, "patrons can't see what you write here.")
+const notForPatrons = "patrons can't see what you write here."
 
 // maxOffers limits the conversations for which one answer offers a step each.
 const maxOffers = 3
 
-// notUnderstood answers a message to the bot that isn't a command. Such text never reaches a
-// patron.
+// notUnderstood answers a message to the bot that isn't a command. Such text reaches a patron only if it is
+// proposed, and then confirmed with !ok.
 func (cc *commandContext) notUnderstood(p parsedInput) Response {
 	if slices.Contains(reservedWords, p.word) || (p.kind == kindHeld && p.holdReason == holdUnknownCommand && p.word != "") {
-		_, args := cutWord(strings.TrimSpace(p.text))
+		_, args := wording.CutWord(strings.TrimSpace(p.text))
 		why, next := cc.explainUnknown(p.word)
 		unknown := cc.refusef(notDone, "%s", why)
 		if a, ok := cc.withConversation(unknown, cc.guessReference(args)); ok {
@@ -34,36 +35,70 @@ func (cc *commandContext) notUnderstood(p parsedInput) Response {
 	if a, ok := cc.withConversation(cc.answerf(""), parseReference(cc.in.Body)); ok {
 		return a
 	}
-	if a, ok := cc.withConversation(cc.answerf("%s", notForPatrons), p.chat); ok && !cc.isFinished(p.chat) {
-		return a
-	}
-
-	_, object := cutWord(strings.TrimSpace(cc.in.Body))
+	_, object := wording.CutWord(strings.TrimSpace(cc.in.Body))
 	if number, rest := cutNamedConversation(object); rest == "" { // "open ticket 42"
-		if a, ok := cc.withConversation(cc.answerf("%s", notForPatrons), number); ok {
+		if a, ok := cc.withConversation(cc.refusef(notSent, notForPatrons), number); ok {
 			return a
 		}
 	}
 
-	a := cc.answerf("%s", notForPatrons)
-	if near := cc.nearestPermitted(p.word); near != "" {
+	if chat := cc.intendedChat(p); chat != nil && p.kind == kindText && cc.canPropose() {
+		a := cc.proposeText(chat, cc.textFor(chat.Number, p))
+		if guessed := p.chat != chat.Number; guessed && a.Outcome == OutcomePreviewed {
+			a = cc.withMatchingFAQs(a, p)
+		}
+		return a
+	}
+	if cc.namesOpenConversation(p) {
+		a, _ := cc.withConversation(cc.refusef(notSent, notForPatrons), p.chat)
+		return cc.withoutProposal(a)
+	}
+
+	a := cc.refusef(notSent, notForPatrons)
+	near := cc.nearestPermitted(p.word)
+	if near != "" {
 		a.Text += fmt.Sprintf(" Did you mean !%s?", near)
-	} else if s := cc.snapshot(); len(s.filterChats(isActiveParticipant))+len(cc.ringingSteps(s)) == 0 {
-		a = a.withSteps(cc.idleSteps()...) // there is no patron that the text could be for
+	}
+
+	s := cc.snapshot()
+	own := s.filterChats(isActiveParticipant)
+	if a, found := cc.withAnswers(a, p); found {
+		for _, chat := range own {
+			a = cc.withChatLink(a, chat)
+		}
+
+		a = a.withSteps(cc.mentionedListSteps()...).withSteps(cc.workSteps(s)...)
+		if len(own)+len(a.Next) == 0 {
+			a = a.withSteps(cc.helpStep())
+		}
+		return a
+	}
+
+	if near == "" && len(own)+len(cc.ringingSteps(s)) == 0 { // there is no patron that the text could be for
+		a = a.withSteps(cc.idleSteps()...)
 	}
 	return cc.withCurrentWork(a)
 }
 
-// idleSteps offers the list that a text mentions, as in "any missed chats?", or else a break.
-func (cc *commandContext) idleSteps() []NextStep {
+// isLoneTypo reports whether the input is a single word that resembles a command.
+func (cc *commandContext) isLoneTypo(p parsedInput) bool {
+	return len(strings.Fields(cc.in.Body)) == 1 && cc.nearestPermitted(p.word) != ""
+}
+
+// mentionedListSteps offers the list that a text mentions, as in "any missed chats?".
+func (cc *commandContext) mentionedListSteps() []NextStep {
 	for word := range strings.FieldsSeq(cc.in.Body) {
-		if cmd := cc.grammar.byName[plainWord(word)]; cmd != nil && slices.Contains([]string{"queue", "missed", "tickets"}, cmd.name) {
+		if cmd := cc.grammar.byName[wording.PlainWord(word)]; cmd != nil && slices.Contains([]string{"queue", "missed", "tickets"}, cmd.name) {
 			return []NextStep{cc.step(cmd.label, cmd.name, 0)}
 		}
 	}
+	return nil
+}
 
-	if cc.onlineSteps() != nil {
-		return nil
+// idleSteps offers the list that a text mentions, or else a break.
+func (cc *commandContext) idleSteps() []NextStep {
+	if steps := cc.mentionedListSteps(); steps != nil || cc.onlineSteps() != nil {
+		return steps
 	}
 	return []NextStep{cc.exampleStep("Take a break", "off", "15m")}
 }
@@ -110,14 +145,16 @@ func (cc *commandContext) withConversation(a Response, number uint64) (_ Respons
 	switch {
 	case chat != nil && number == cc.in.Conversation.Chat:
 		a.Text += " This is the window of " + chatWithPatron(chat) + "."
+	case chat != nil && isMissed(chat):
+		a = cc.withMissed(a, cc.missedEntry(chat))
 	case chat != nil && isActiveParticipant(chat, cc.me()):
 		a.Text += " " + cc.ownWindowText(chat)
-		a = a.withSteps(cc.step("Read it", HistoryCommand, number))
+		a = a.withSteps(cc.step("Read it", stafftext.HistoryCommand, number))
 	case chat != nil:
-		a.Text += " Chat " + withFullStop(cc.snapshot().chatLine(chat))
+		a.Text += " Chat " + wording.WithFullStop(cc.snapshot().chatLine(chat))
 		a = a.withSteps(cc.chatSteps(chat)...)
 	case ticket != nil:
-		a.Text += " Ticket " + withFullStop(cc.snapshot().ticketLine(ticket))
+		a.Text += " Ticket " + wording.WithFullStop(cc.snapshot().ticketLine(ticket))
 		a = a.withSteps(cc.openTicketStep(ticket.Number))
 	default:
 		return a, false
@@ -134,17 +171,22 @@ func (cc *commandContext) withCurrentWork(a Response) Response {
 		a.Text += "\n" + cc.ownWindowText(chat)
 	}
 
+	return a.withSteps(cc.workSteps(s)...).withSteps(cc.helpStep())
+}
+
+// workSteps offers the chats that ring or are offered, and going online.
+func (cc *commandContext) workSteps(s *snapshot) []NextStep {
 	ringing := cc.ringingSteps(s)
 	for _, chat := range s.filterChats(isOffered) {
 		ringing = append(ringing, cc.step(fmt.Sprintf("Decline chat %d", chat.Number), "decline", chat.Number))
 	}
-	return a.withSteps(ringing...).withSteps(cc.onlineSteps()...).withSteps(cc.helpStep())
+	return append(ringing, cc.onlineSteps()...)
 }
 
 // onlineSteps returns the step that sets the sender online, or nil unless they are off duty.
 func (cc *commandContext) onlineSteps() []NextStep {
 	state, _ := cc.duty()
-	if back, ok := dutySteps[state]; ok {
+	if back, ok := stafftext.DutySteps[state]; ok {
 		return []NextStep{typedOnly(NextStep{Label: "Go online", Command: back.Command})}
 	}
 	return nil
@@ -156,7 +198,7 @@ func (cc *commandContext) ownWindowText(chat *desk.Chat) string {
 }
 
 func chatWithPatron(chat *desk.Chat) string {
-	return fmt.Sprintf("chat %d with %s", chat.Number, patronInSentence(chat))
+	return fmt.Sprintf("chat %d with %s", chat.Number, stafftext.PatronInSentence(chat))
 }
 
 // ringingSteps offers the chats that wait for the sender, transfers first.
@@ -180,18 +222,22 @@ func (cc *commandContext) isFreeToClaim(chat *desk.Chat) bool {
 	return !reserved && cc.worksIn("claim", chat)
 }
 
-// chatSteps returns the step that takes on a chat or, if that is not possible, reads it.
+// chatSteps returns the steps that take on a chat or, if that is not possible, read it.
 func (cc *commandContext) chatSteps(chat *desk.Chat) []NextStep {
+	if steps := cc.followUpSteps(chat); steps != nil {
+		return steps
+	}
+
 	switch {
 	case isOffered(chat, cc.me()):
 		return []NextStep{cc.step("Accept "+chatWithPatron(chat), "accept", chat.Number)}
 	case cc.isFreeToClaim(chat):
 		return []NextStep{cc.step("Claim "+chatWithPatron(chat), "claim", chat.Number)}
 	}
-	return []NextStep{cc.step("Read it", HistoryCommand, chat.Number)}
+	return []NextStep{cc.step("Read it", stafftext.HistoryCommand, chat.Number)}
 }
 
 // openTicketStep returns the step that shows a ticket without claiming it.
 func (cc *commandContext) openTicketStep(number uint64) NextStep {
-	return cc.step("Open the ticket", HistoryCommand, number)
+	return cc.step("Open the ticket", stafftext.HistoryCommand, number)
 }

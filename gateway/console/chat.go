@@ -17,9 +17,6 @@ func canClaim(chat *desk.Chat, _ string) bool {
 	return chat.State == desk.Waiting || chat.List() == desk.Missed
 }
 
-// isOwner reports whether the chat is currently claimed by the account.
-func isOwner(chat *desk.Chat, me string) bool { return chat.State == desk.Claimed && chat.Owner == me }
-
 // canVerify reports whether the account can send the patron an email verification code.
 func canVerify(chat *desk.Chat, me string) bool {
 	return isParticipant(chat, me) && chat.State == desk.Claimed && chat.Email != "" && !chat.Verified
@@ -39,10 +36,6 @@ func canJoin(chat *desk.Chat, me string) bool {
 
 func canWatch(chat *desk.Chat, me string) bool {
 	return chat.State == desk.Claimed && chat.Owner != me && !slices.Contains(chat.Watching, me)
-}
-
-func hasJoined(chat *desk.Chat, me string) bool {
-	return slices.Contains(chat.Joined, me) || slices.Contains(chat.Watching, me)
 }
 
 // isParticipant reports whether the account owns the chat or has joined it.

@@ -4,13 +4,15 @@ package console
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/gateway/ops/audience"
+	"refdesk/gateway/ops/chatstate"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/wording"
 )
 
@@ -25,7 +27,7 @@ var honorifics = []string{"dr", "prof", "mr", "mrs", "ms", "mx", "herr", "frau"}
 
 // requestRE matches the start of a question or request that has its own subject, so that a name before
 // it is a form of address even without a comma: "can you take this", but not "can help you".
-var requestRE = regexp.MustCompile(`^(?:(?:please|pls)\b` +
+var requestRE = lazyregexp.New(`^(?:(?:please|pls)\b` +
 	`|(?:can|could|will|would|shall|should|may|do|did|are|were|have)(?:n?['’]t)? (?:you|u|i|we)\b` +
 	`|(?:(?:is|are|was|does|did|can|should) (?:this|that|it|there|he|she|they)|what|where|when|why|how|any)\b[^.!]*\?)`)
 
@@ -49,7 +51,7 @@ func (cc *commandContext) wrongPatronWarning(text string) string {
 
 	known := slices.Concat(nameWords(here.Name), nameWords(me.Name), nameWords(me.PublicName))
 	open := get(cc, func(r desk.Reader) []*desk.Chat {
-		ringing := slices.DeleteFunc(chatsIn(r, desk.Waiting, desk.Claimed), func(c *desk.Chat) bool {
+		ringing := slices.DeleteFunc(chatstate.ChatsIn(r, desk.Waiting, desk.Claimed), func(c *desk.Chat) bool {
 			return !canDecline(c, cc.me())
 		})
 		return append(r.Chats(desk.ChatFilter{Owner: cc.me()}), ringing...)
@@ -61,7 +63,7 @@ func (cc *commandContext) wrongPatronWarning(text string) string {
 		}
 		if chat.Number != here.Number && slices.ContainsFunc(nameWords(chat.Name), addressed) {
 			return fmt.Sprintf("it seems meant for %s in chat %d. This is chat %d, with %s.",
-				inline(chat.Name, 40), chat.Number, here.Number, patronInSentence(here)) + cc.otherWindowHint(chat)
+				wording.Inline(chat.Name, 40), chat.Number, here.Number, stafftext.PatronInSentence(here)) + cc.otherWindowHint(chat)
 		}
 	}
 
@@ -70,10 +72,10 @@ func (cc *commandContext) wrongPatronWarning(text string) string {
 
 // otherWindowHint returns a space and a sentence with the JID of another of the sender's chats, or "".
 func (cc *commandContext) otherWindowHint(chat *desk.Chat) string {
-	if !isOwner(chat, cc.me()) {
+	if !chatstate.IsOwner(chat, cc.me()) {
 		return ""
 	}
-	return cc.addressHintFor(desk.Result{Chat: chat.Number}, patronInSentence(chat))
+	return cc.addressHintFor(desk.Result{Chat: chat.Number}, stafftext.PatronInSentence(chat))
 }
 
 // passageForColleagues is audience.ForColleagues for the sender's text in a chat or ticket.
@@ -87,7 +89,7 @@ func (cc *commandContext) passageForColleagues(number uint64, text string) strin
 func heldForColleague(text, passage string) parsedInput {
 	reason := "it seems meant for a colleague."
 	if !strings.HasPrefix(text, passage) {
-		reason = quoted(passage, len(passage)) + " seems meant for a colleague."
+		reason = wording.Quoted(passage, len(passage)) + " seems meant for a colleague."
 	}
 	return parsedInput{kind: kindHeld, text: text, holdReason: holdMissingBang, word: "note", weak: true, colleagueReason: reason}
 }
@@ -119,7 +121,7 @@ func addressesByName(text, name string) bool {
 		comma := i > 0 && strings.HasSuffix(words[i-1], ",")
 		switch {
 		case i == 0:
-			return setOff || requestRE.MatchString(strings.Join(words[1:], " "))
+			return setOff || requestRE().MatchString(strings.Join(words[1:], " "))
 		case i <= 3 && slices.Contains(greetings, strings.TrimFunc(words[i-1], notLetter)):
 			return true
 		case last && (comma || i <= 2), i <= 2 && comma && setOff:

@@ -32,7 +32,7 @@ func readBanForm(inv *invocation, v formValues) string {
 
 func banPatron(cc *commandContext, inv invocation) Response {
 	why := wording.OneLine(inv.args)
-	if first, rest := cutWord(why); !inv.fromForm && strings.EqualFold(first, banAddressOption) {
+	if first, rest := wording.CutWord(why); !inv.fromForm && strings.EqualFold(first, banAddressOption) {
 		inv.banAddress = true
 		why = rest
 
@@ -64,8 +64,8 @@ func banPatron(cc *commandContext, inv invocation) Response {
 
 // otherOpenChat returns the number that text starts with, if that is an open chat other than here.
 func (cc *commandContext) otherOpenChat(text string, here uint64) uint64 {
-	first, _ := cutWord(text)
-	n, ok := parseNumber(strings.TrimPrefix(normalizeWord(first), "#"))
+	first, _ := wording.CutWord(text)
+	n, ok := parseNumber(strings.TrimPrefix(wording.NormalizeWord(first), "#"))
 	if !ok || uint64(n) == here || !cc.isOpenChat(uint64(n)) {
 		return 0
 	}

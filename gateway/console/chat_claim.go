@@ -7,6 +7,9 @@ import (
 	"fmt"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/ops/chatstate"
+	"refdesk/gateway/stafftext"
+	"refdesk/gateway/wording"
 )
 
 // claimMenuEntries lists the next chats to claim and the sender's most recently changed ticket.
@@ -14,7 +17,7 @@ func claimMenuEntries(s *snapshot, cmd *command) []listEntry {
 	out := s.chatEntries(cmd, s.filterChats(isWaiting), 2)
 	for _, ticket := range s.tickets[:min(1, len(s.tickets))] {
 		out = append(out, listEntry{
-			label:    "ticket " + s.ticketLine(ticket),
+			label:    "Open ticket " + s.ticketLine(ticket),
 			command:  "claim",
 			target:   ticket.Number,
 			openOnly: true,
@@ -26,10 +29,12 @@ func claimMenuEntries(s *snapshot, cmd *command) []listEntry {
 // chatEntries returns one list entry per chat, up to limit, each running cmd on its chat.
 func (s *snapshot) chatEntries(cmd *command, chats []*desk.Chat, limit int) (out []listEntry) {
 	for _, chat := range chats[:min(limit, len(chats))] {
-		out = append(out, listEntry{label: "!" + cmd.name + " " + s.chatLine(chat), command: cmd.name, target: chat.Number})
+		out = append(out, listEntry{label: wording.Capitalize(cmd.name) + " chat " + s.chatLine(chat), command: cmd.name, target: chat.Number})
 	}
 	return out
 }
+
+const notClaimed = "Not claimed"
 
 func claimChat(cc *commandContext, inv invocation) Response {
 	if inv.bareNumber && cc.refersToHelpCall(inv.chat) {
@@ -37,10 +42,10 @@ func claimChat(cc *commandContext, inv invocation) Response {
 		return answerCall(cc, inv)
 	}
 
-	response, ok := cc.try(inv, &desk.ClaimChat{Chat: inv.chat, Force: inv.force}, "Not claimed")
+	response, ok := cc.try(inv, &desk.ClaimChat{Chat: inv.chat, Force: inv.force}, notClaimed)
 	if !ok {
 		if inv.bareNumber && response.Refused != nil && response.Refused.Code == desk.Ended { // perhaps a search result
-			return response.withSteps(cc.step("Read its transcript", HistoryCommand, inv.chat))
+			return response.withSteps(cc.step("Read its transcript", stafftext.HistoryCommand, inv.chat))
 		}
 		if chat, _ := cc.chat(inv.chat); chat != nil && isOffered(chat, cc.me()) {
 			response.Next = nil
@@ -70,11 +75,11 @@ func (c *Console) IsClaim(body string) bool {
 func (cc *commandContext) correctClaim() Response {
 	previous := cc.lastClaimed()
 	a := cc.answer(cc.parseInput())
-	if previous == nil || previous.Answered || previous.Number == a.Chat || !isOwner(previous, cc.me()) {
+	if previous == nil || previous.Answered || previous.Number == a.Chat || !chatstate.IsOwner(previous, cc.me()) {
 		return a
 	}
 
-	a.Text += fmt.Sprintf(" Chat %d with %s is still yours.", previous.Number, patronInSentence(previous))
+	a.Text += fmt.Sprintf(" Chat %d with %s is still yours.", previous.Number, stafftext.PatronInSentence(previous))
 	return a.withSteps(cc.step("Return it to the queue", "release", previous.Number))
 }
 
@@ -100,13 +105,32 @@ func (cc *commandContext) addressHintFor(result desk.Result, patron string) stri
 		return ""
 	}
 
+	link, line := cc.chatLink(result)
+	if line != 0 {
+		return fmt.Sprintf(" Open %s to write to %s on line %d.", link, patron, line)
+	}
+	return " Open " + link + " to write to " + patron + "."
+}
+
+// chatLink returns the URI of the window of the reply's chat, and its slot or 0. Options.Address must be set.
+func (cc *commandContext) chatLink(result desk.Result) (link string, line uint64) {
 	if cc.slots() != nil {
 		cc.waitApplied(result) // the command may have assigned the chat a slot
 		if line := cc.slots().SlotOf(result.Chat, 0); line != 0 {
-			return fmt.Sprintf(" Open %s to write to %s on line %d.", jidLink(cc.opts.SlotAddress(line)), patron, line)
+			return wording.JIDLink(cc.opts.SlotAddress(line)), line
 		}
 	}
-	return " Open " + jidLink(cc.opts.Address(result.Chat)) + " to write to " + patron + "."
+	return wording.JIDLink(cc.opts.Address(result.Chat)), 0
+}
+
+// withChatLink adds a link to the window of one of the sender's chats, if they use XMPP.
+func (cc *commandContext) withChatLink(a Response, chat *desk.Chat) Response {
+	if cc.opts.Address == nil {
+		return a
+	}
+
+	link, _ := cc.chatLink(desk.Result{Chat: chat.Number})
+	return a.withLink(wording.Capitalize(chatWithPatron(chat)), link)
 }
 
 func joinChat(cc *commandContext, inv invocation) Response {

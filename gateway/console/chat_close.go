@@ -9,6 +9,8 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/ops/chatstate"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/wording"
 )
 
@@ -59,7 +61,7 @@ func closeChat(cc *commandContext, inv invocation, target *taggable) Response {
 		return response
 	}
 	if len(found.tags) > 0 {
-		response.Text = fmt.Sprintf("Chat %d is closed and tagged %s.", inv.chat, formatTags(found.tags))
+		response.Text = fmt.Sprintf("Chat %d is closed and tagged %s.", inv.chat, stafftext.FormatTags(found.tags))
 	}
 
 	chat, _ := cc.chat(inv.chat)
@@ -74,7 +76,7 @@ func closeChat(cc *commandContext, inv invocation, target *taggable) Response {
 	case withheld != "":
 		response.Text += withheld
 		response.Withheld = true
-	case get(cc, func(r desk.Reader) bool { return hasPendingTicket(r, inv.chat) }):
+	case get(cc, func(r desk.Reader) bool { return chatstate.HasPendingTicket(r, inv.chat) }):
 		response.Text += " " + pendingTicketWarning
 		if chat.List() == desk.Missed {
 			response.Text += " Until it has one, the chat is listed under Missed chats."
@@ -90,7 +92,7 @@ func closeChat(cc *commandContext, inv invocation, target *taggable) Response {
 	}
 
 	if before != nil && before.Offer.To != "" {
-		response.Text += fmt.Sprintf(" This cancelled the transfer to %s.", inline(cc.publicName(before.Offer.To), 40))
+		response.Text += fmt.Sprintf(" This cancelled the transfer to %s.", wording.Inline(cc.publicName(before.Offer.To), 40))
 		response = response.withSteps(cc.step("Reopen the chat", "undo", inv.chat))
 	}
 	return response.withSteps(cc.missingEmailSteps(inv.chat)...)
@@ -98,7 +100,7 @@ func closeChat(cc *commandContext, inv invocation, target *taggable) Response {
 
 // askForTag extends a NeedsTag refusal with the tags to choose from.
 func (cc *commandContext) askForTag(inv invocation, target *taggable, a Response) Response {
-	a.Text = fmt.Sprintf("Not closed: chat %d needs a tag first.", inv.chat)
+	a = a.withText("chat %d needs a tag first.", inv.chat).asRefused("Not closed")
 	a.Next = nil
 	switch {
 	case inv.fromForm:
@@ -124,14 +126,14 @@ func closeFields(s *formView) []Field {
 	})
 
 	var out []Field
-	if len(s.formChats) == 1 && hasPendingTicket(s.r, s.formChats[0].Number) {
+	if len(s.formChats) == 1 && chatstate.HasPendingTicket(s.r, s.formChats[0].Number) {
 		out = append(out, Field{Var: "warning", Type: Fixed, Values: []string{pendingTicketWarning}})
 	}
 
 	out = append(out, s.tagField(needsTag))
 	if len(s.formChats) == 1 {
 		out = append(out, s.customFormFields(s.formChats[0])...)
-		if isUndecided(s.formChats[0], s.me) {
+		if chatstate.IsUndecided(s.formChats[0], s.me) {
 			return out
 		}
 	}

@@ -5,10 +5,11 @@ package console
 import (
 	"context"
 	"fmt"
-	"regexp"
 	"slices"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
+	"refdesk/gateway/wording"
 )
 
 // The markers of refused corrections and retractions.
@@ -88,7 +89,7 @@ func (c *Console) Correct(ctx context.Context, in Input, ids ...string) (Respons
 		return cc.finishInput(cc.correctDraft(ids))
 	}
 	if why := cc.resolveSlot(); why != "" {
-		return cc.finish(cc.rejectEdit(desk.Conflict, refusal(notCorrected, why+"."), in.Body))
+		return cc.finish(cc.rejectEdit(desk.Conflict, notCorrected, why+".", in.Body))
 	}
 
 	if cc.atBot() && c.IsClaim(in.Body) {
@@ -163,7 +164,7 @@ func (cc *commandContext) checkCorrection(m *desk.ChatMessage, p parsedInput) st
 
 // rejectCorrection explains why l is unchanged and what the sender can do instead.
 func (cc *commandContext) rejectCorrection(m *desk.ChatMessage, why string) Response {
-	a := cc.rejectEdit(desk.Invalid, refusal(notCorrected, why), "")
+	a := cc.rejectEdit(desk.Invalid, notCorrected, why, "")
 	if isFullyRedacted(m) {
 		return a
 	}
@@ -172,13 +173,13 @@ func (cc *commandContext) rejectCorrection(m *desk.ChatMessage, why string) Resp
 	}
 
 	a.Text += fmt.Sprintf(" The patron still sees %s. To use the new text anyway, send it as a separate message.",
-		quoted(m.Text, 60))
+		wording.Quoted(m.Text, 60))
 	return a.withSteps(cc.redactStep("Redact the original", m))
 }
 
 // rejectNoteOrFileCorrection says that l stays, and how to remove it.
 func (cc *commandContext) rejectNoteOrFileCorrection(m *desk.ChatMessage) Response {
-	reject := func(why string) Response { return cc.rejectEdit(desk.Invalid, refusal(notCorrected, why), "") }
+	reject := func(why string) Response { return cc.rejectEdit(desk.Invalid, notCorrected, why, "") }
 	switch {
 	case m.Removed():
 		return reject("that message has already been removed.")
@@ -186,7 +187,7 @@ func (cc *commandContext) rejectNoteOrFileCorrection(m *desk.ChatMessage) Respon
 		return reject("a note can't be edited, so it stays as it was.").withSteps(cc.redactStep("Remove the note", m))
 	}
 
-	return reject("the patron still has the file " + quoted(m.Text, 60) + ", and did not get your new text.").
+	return reject("the patron still has the file " + wording.Quoted(m.Text, 60) + ", and did not get your new text.").
 		withWarning(cc.emailedWarning(m)).
 		withSteps(cc.redactStep("Remove the file", m))
 }
@@ -195,7 +196,7 @@ func (cc *commandContext) rejectNoteOrFileCorrection(m *desk.ChatMessage) Respon
 // command that has saved a note here or elsewhere.
 func (cc *commandContext) rejectUnknownMessage(marker string) Response {
 	const why = "that is not one of your messages in this chat. Anything that it did or saved, such as a note, stays."
-	a := cc.rejectEdit(desk.NotFound, refusal(marker, why), "")
+	a := cc.rejectEdit(desk.NotFound, marker, why, "")
 	if cc.atBot() {
 		return a.withSteps(cc.exampleStep("Remove a message or note", "redact", "NUMBER"))
 	}
@@ -229,7 +230,7 @@ func (c *Console) Retract(ctx context.Context, in Input, ids ...string) (Respons
 		return cc.finishInput(cc.retractDraft(ids))
 	}
 	if why := cc.resolveSlot(); why != "" {
-		return cc.finish(cc.rejectEdit(desk.Conflict, refusal(notRemoved, why+"."), ""))
+		return cc.finish(cc.rejectEdit(desk.Conflict, notRemoved, why+".", ""))
 	}
 
 	switch o := cc.findOriginal(ids); {
@@ -242,22 +243,33 @@ func (c *Console) Retract(ctx context.Context, in Input, ids ...string) (Respons
 }
 
 // sentNoteRE matches the notes of !ask and !wrong, whose text also went out as direct messages.
-var sentNoteRE = regexp.MustCompile(`^(Asked colleagues|Sent .+ a correction): `)
+var sentNoteRE = lazyregexp.New(`^(Asked colleagues|Sent .+ a correction): `)
 
-// retractMessage removes l, and the text that was sent with it if it is a file.
-func (cc *commandContext) retractMessage(m *desk.ChatMessage) Response {
-	caption := cc.captionOf(m)
-	a := cc.changeMessage(&desk.RedactChatMessage{Chat: m.Chat, MessageNumber: m.Number, Retracted: true}, notRemoved)
-	if caption != nil {
-		x := &desk.RedactChatMessage{Chat: m.Chat, MessageNumber: caption.Number, Retracted: true}
-		a = cc.warnIfProposalDeleted(a, cc.proposeOrFail(x, cc.deriveKey("caption", ""), attempt{chat: m.Chat, failure: notRemoved}))
+// removeMessage removes m, and the text that was sent with it if it is a file. It adds any warning to a.
+// retracted is as in desk.RedactChatMessage, and failure as for do.
+func (cc *commandContext) removeMessage(a Response, m *desk.ChatMessage, retracted bool, failure string) Response {
+	remove := func(number uint64, key desk.IdempotencyKey) {
+		x := &desk.RedactChatMessage{Chat: m.Chat, MessageNumber: number, Retracted: retracted}
+		a = cc.warnIfProposalDeleted(a, cc.proposeOrFail(x, key, attempt{chat: m.Chat, failure: failure}))
 	}
+
+	caption := cc.captionOf(m)
+	remove(m.Number, cc.in.Key)
+	if caption != nil {
+		remove(caption.Number, cc.deriveKey("caption", ""))
+	}
+	return a
+}
+
+// retractMessage removes m, which the sender's client already hides.
+func (cc *commandContext) retractMessage(m *desk.ChatMessage) Response {
+	a := cc.warnIfEmailed(m.Chat, func() Response { return cc.removeMessage(Response{Chat: m.Chat}, m, true, notRemoved) })
 	if m.Kind != desk.NoteMessage {
 		return a
 	}
 
 	removed := "The note is removed."
-	if sentNoteRE.MatchString(m.Text) {
+	if sentNoteRE().MatchString(m.Text) {
 		removed = "The note is removed, but not your message to colleagues."
 	}
 	return a.withText("%s", removed).withWarning(a.Text)
@@ -286,8 +298,8 @@ func (cc *commandContext) changeMessage(x desk.Command, failure string) Response
 	})
 }
 
-func (cc *commandContext) rejectEdit(code desk.ErrorCode, why, unsent string) Response {
-	a := cc.answerf("%s", why)
+func (cc *commandContext) rejectEdit(code desk.ErrorCode, marker, why, unsent string) Response {
+	a := cc.refusef(marker, "%s", why)
 	a.Unsent = unsent
 	a.Refused = &desk.Error{Code: code, Field: desk.FieldChatMessage}
 	return a

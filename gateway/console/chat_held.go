@@ -8,14 +8,15 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/wording"
 )
 
 // parseHeldNumber parses the arguments of "!send held N".
 func parseHeldNumber(args string) (n uint64, ok bool) {
-	word, rest := cutWord(args)
-	number, ok := parseNumber(normalizeWord(rest))
-	return uint64(number), ok && normalizeWord(word) == "held"
+	word, rest := wording.CutWord(args)
+	number, ok := parseNumber(wording.NormalizeWord(rest))
+	return uint64(number), ok && wording.NormalizeWord(word) == "held"
 }
 
 func (cc *commandContext) earlierHeld(chat uint64) []*desk.HeldText {
@@ -40,7 +41,7 @@ func (cc *commandContext) withEarlierHeld(a Response, chat uint64) Response {
 			continue
 		}
 
-		label := "Send your earlier message " + quoted(cc.displayText(t.Text), 40) + " to the patron"
+		label := "Send your earlier message " + wording.Quoted(cc.displayText(t.Text), 40) + " to the patron"
 		step := cc.step(label, "send", chat).withArgs(fmt.Sprint("held ", t.N))
 		step.Form = noForm
 		a = a.withSteps(step)
@@ -72,13 +73,15 @@ func (cc *commandContext) settleHeld(a Response) Response {
 	suggests := func(command string) bool {
 		return slices.ContainsFunc(a.Next, func(s NextStep) bool { return s.Command == command })
 	}
-	competes := suggests("!send") || strings.HasPrefix(a.Text, previewNotice) || (cc.atBot() && a.Command != "send")
+	competes := suggests("!send") || a.Outcome == OutcomePreviewed || (cc.atBot() && a.Command != "send")
 
 	for _, chat := range cc.chatsWithHeldText() {
 		held := cc.heldText(chat)
 		unblocked := a.Chat == chat && a.Reply.Seq != 0 && slices.Contains(unblockingCommands, a.Command)
 		switch {
 		case held == nil, a.Held && chat == cc.in.Conversation.Chat, suggests(cc.syntax("send", chat)):
+		case unblocked && held.Why == holdRefused && a.Command == "reopen":
+			a = a.withSteps(cc.proposeHeld(held))
 		case unblocked && held.Why == holdRefused:
 			a = a.withSteps(cc.offerAgain(held))
 		case competes || chat == a.Chat || chat == cc.in.Conversation.Chat:
@@ -90,9 +93,39 @@ func (cc *commandContext) settleHeld(a Response) Response {
 
 // offerAgain returns the step that sends a current held text. The web UI has its own button for that.
 func (cc *commandContext) offerAgain(held *desk.HeldText) NextStep {
-	send := cc.step("Send your message "+quoted(cc.displayText(held.Text), 40)+" to the patron", "send", held.Chat)
+	send := cc.step("Send your message "+wording.Quoted(cc.displayText(held.Text), 40)+" to the patron", "send", held.Chat)
 	send.Form = noForm
 	return send
+}
+
+// proposeHeld is offerAgain as a proposal.
+func (cc *commandContext) proposeHeld(held *desk.HeldText) NextStep {
+	step := cc.offerAgain(held)
+	chat, _ := cc.chat(held.Chat)
+	if chat == nil {
+		return step
+	}
+
+	// Holding a lone "ok" in the meantime gives the text a number.
+	same := func(t *desk.HeldText) bool { return t.ID == held.ID && t.At == held.At && t.Text == held.Text }
+	return cc.proposeStep(step, proposal{
+		label:  "Send your message " + wording.Quoted(cc.displayText(held.Text), 200) + " to " + stafftext.PatronInSentence(chat),
+		inv:    cc.invocationOf("send", held.Chat, ""),
+		marker: notSent,
+		changed: func(cc *commandContext) string {
+			if cc.findHeld(held.Chat, same) == nil {
+				return "that message is no longer held."
+			}
+			return ""
+		},
+		run: func(cc *commandContext, inv invocation) Response {
+			inv.fromForm = true // it is this text, whatever the sender has browsed since
+			if t := cc.findHeld(held.Chat, same); t != nil && t.N != 0 {
+				inv.args = fmt.Sprint("held ", t.N)
+			}
+			return sendHeld(cc, inv)
+		},
+	})
 }
 
 // answerMistypedSend handles a lone "!sned" or the like. Holding it would make the !send that corrects

@@ -49,7 +49,7 @@ func (cc *commandContext) isHolding(number uint64, text string) bool {
 	holding := map[string]bool{} // a reply sorts before its translations
 	for _, savedReply := range replies {
 		base := savedReply.Name[:max(0, strings.LastIndexByte(savedReply.Name, '.'))]
-		holding[savedReply.Name] = savedReply.Holding || (holding[base] && translationNameRE.MatchString(savedReply.Name))
+		holding[savedReply.Name] = savedReply.Holding || (holding[base] && translationNameRE().MatchString(savedReply.Name))
 		if !holding[savedReply.Name] {
 			continue
 		}

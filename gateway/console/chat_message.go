@@ -9,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/wording"
 )
 
@@ -69,15 +70,15 @@ func (cc *commandContext) sendToPatron(text string) Response {
 	case obj.holdReason == "":
 		return cc.refusef(notSent, "%s", obj.message)
 	case obj.overrideLabel == "":
-		return cc.hold(text, obj.holdReason, refusal(notSent, obj.message)).withSteps(cc.uploadSteps(chat)...)
+		return cc.hold(text, obj.holdReason, obj.message).withSteps(cc.uploadSteps(chat)...)
 	case obj.holdReason == holdDelayed:
-		a := cc.hold(text, obj.holdReason, refusal(notSent, obj.message))
+		a := cc.hold(text, obj.holdReason, obj.message)
 		if a.Held {
-			a = a.withSteps(typedOnly(cc.step("Read the chat first", HistoryCommand, chat)))
+			a = a.withSteps(typedOnly(cc.step("Read the chat first", stafftext.HistoryCommand, chat)))
 		}
 		return cc.withUnsent(a, text, obj.overrideLabel)
 	default:
-		return cc.withUnsent(cc.hold(text, obj.holdReason, refusal(notSent, obj.message)), text, obj.overrideLabel)
+		return cc.withUnsent(cc.hold(text, obj.holdReason, obj.message), text, obj.overrideLabel)
 	}
 }
 
@@ -88,7 +89,7 @@ func (cc *commandContext) post(text string) Response {
 	result, refused := cc.propose(cc.postCommand(chat, text), cc.in.Key)
 	switch {
 	case refused == nil:
-		return Response{Posted: true, Chat: result.Chat, Reply: result}
+		return cc.withOffCampusMessage(Response{Posted: true, Chat: result.Chat, Reply: result}, chat, text)
 	case isKeyConflict(refused):
 		return cc.explainRefusal(refused, attempt{})
 	}
@@ -118,9 +119,13 @@ func (cc *commandContext) withUnsent(a Response, text, label string) Response {
 	return a.withSteps(NextStep{Label: label, Command: "!send"})
 }
 
-// hold stores text for a later !send and answers with sentence.
-func (cc *commandContext) hold(text, why, sentence string) Response {
-	a := Response{Chat: cc.in.Conversation.Chat, Text: sentence}
+// hold stores text for a later !send, and answers with "Not sent:" and explanation.
+func (cc *commandContext) hold(text, why, explanation string) Response {
+	return cc.holdWithMarker(notSent, text, why, explanation)
+}
+
+func (cc *commandContext) holdWithMarker(marker, text, why, explanation string) Response {
+	a := Response{Chat: cc.in.Conversation.Chat, Text: explanation}.asRefused(marker)
 	if len(text) > maxHeldBytes {
 		a.Text += " It is too long to keep here, so please keep a copy."
 		return a
@@ -174,7 +179,7 @@ func (cc *commandContext) checkDelayed(number uint64, text string) (why string, 
 	case chat.ClaimedAt > cc.in.Delayed:
 		why = "the chat was reassigned after you wrote it"
 	case last != nil && last.At > cc.in.Delayed:
-		why = patronInSentence(chat) + " wrote after you did: " + quoted(last.Text, 200)
+		why = stafftext.PatronInSentence(chat) + " wrote after you did: " + wording.Quoted(last.Text, 200)
 	}
 
 	return why, posted
@@ -231,14 +236,15 @@ func sendHeld(cc *commandContext, inv invocation) Response {
 		return response.withText("Sent.")
 	case ok:
 		cc.waitApplied(response.Reply)
-		return response.withText("%s%s", sentText(inline(text, 200)), cc.stillHeldText(inv.chat))
+		response = response.withText("%s%s", sentText(wording.Inline(text, 200)), cc.stillHeldText(inv.chat))
+		return cc.withOffCampusMessage(response, inv.chat, text)
 	case held == nil && n == 0 && len(cc.earlierHeld(inv.chat)) > 0:
-		return cc.withEarlierHeld(response.withText("Not sent: no message is waiting for a plain !send."), inv.chat)
+		return cc.withEarlierHeld(response.withText("no message is waiting for a plain !send.").asRefused(notSent), inv.chat)
 	case held == nil && slices.Contains(cc.chatsWithHeldText(), inv.chat):
 		cc.displaceHeld(inv.chat)
-		return cc.withEarlierHeld(response.withText("Not sent: no held message had that number."), inv.chat)
+		return cc.withEarlierHeld(response.withText("no held message had that number.").asRefused(notSent), inv.chat)
 	case held == nil && len(cc.earlierHeld(inv.chat)) > 0:
-		return cc.withEarlierHeld(response.withText("Not sent: that message is no longer held."), inv.chat)
+		return cc.withEarlierHeld(response.withText("that message is no longer held.").asRefused(notSent), inv.chat)
 	case response.Refused != nil && response.Refused.Code != desk.NotFound && text != "":
 		return cc.explainRefusal(response.Refused, attempt{chat: inv.chat, command: inv.cmd.name, text: text})
 	}
@@ -280,10 +286,5 @@ func (cc *commandContext) sendHeldCommand(chat, n uint64, held *desk.HeldText) (
 	return x, sent
 }
 
-// sentText confirms a message. A space follows a final URL, or clients would link the quotation mark too.
-func sentText(text string) string {
-	if lastWord := text[strings.LastIndexAny(text, " \n")+1:]; strings.Contains(lastWord, "://") {
-		text += " "
-	}
-	return `Sent: "` + text + `"`
-}
+// sentText confirms a message.
+func sentText(text string) string { return "Sent: " + inQuotes(text) }

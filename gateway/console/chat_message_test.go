@@ -186,7 +186,7 @@ func refusalText(r desk.Reader, err *desk.Error, in Input, now desk.Time) string
 		d.text = p.text
 	}
 	text, next := d.explain(r, err, now)
-	return Response{Text: text, Unsent: d.text, Next: next}.ForXMPP()
+	return Response{Text: text, Unsent: d.text, Next: next}.asRefused(d.marker()).withMarker().ForXMPP()
 }
 
 func TestRefusalQuotesUnsentText(t *testing.T) {
@@ -222,7 +222,7 @@ func TestEveryRefusalHasMessage(t *testing.T) {
 					At:    s.Now(),
 				}, chatInput("ben", "!close", 1), s.Now())
 				sentence, _, _ := strings.Cut(text, "\n")
-				if !strings.HasSuffix(sentence, ".") || strings.Contains(text, "desk:") || !IsRefusal(text) {
+				if !strings.HasSuffix(sentence, ".") || strings.Contains(text, "desk:") || !hasMarker(text) {
 					t.Errorf("%s %s: got %q, want a complete sentence", code, field, text)
 				}
 

@@ -13,6 +13,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
 	"refdesk/gateway/ops/redaction"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/wording"
 )
 
@@ -94,7 +95,7 @@ func removedText(options []Option, value string) string {
 // messageExcerpt describes a message in a form.
 func messageExcerpt(m *desk.ChatMessage) string {
 	if text := desk.RemovePersonalData(m.Text); text != "" { // don't echo the personal data being redacted
-		return ": " + quoted(text, 60)
+		return ": " + wording.Quoted(text, 60)
 	}
 	return ""
 }
@@ -114,9 +115,9 @@ func (last lastMessages) choices(
 	switch m := last.newest; {
 	case m == nil || m == last.own || isFullyRedacted(m):
 	case m.Kind == desk.NoteMessage:
-		add("The latest message, a note by "+inline(name(m.By), 40), m)
+		add("The latest message, a note by "+wording.Inline(name(m.By), 40), m)
 	default:
-		add("The latest message, by "+speaker(chat, m, name), m)
+		add("The latest message, by "+stafftext.Speaker(chat, m, name), m)
 	}
 	return out
 }
@@ -180,7 +181,7 @@ func (cc *commandContext) warnIfEmailed(chat uint64, change func() Response) Res
 }
 
 func alreadyEmailedText(to []string) string {
-	return "This was already sent to " + formatRecipients(to) + " by email and can't be recalled."
+	return "This was already sent to " + stafftext.FormatRecipients(to) + " by email and can't be recalled."
 }
 
 // redactLast redacts the sender's last message, or asks which message is meant if there is a newer one.
@@ -246,7 +247,7 @@ func (cc *commandContext) warnIfProposalDeleted(a Response, result desk.Result) 
 	author := "you"
 	advice := "You can propose it again."
 	if result.Staff != cc.me() {
-		author = inline(cc.publicName(result.Staff), 40)
+		author = wording.Inline(cc.publicName(result.Staff), 40)
 		advice = "Please let them know."
 	}
 
@@ -258,9 +259,9 @@ func (cc *commandContext) warnIfProposalDeleted(a Response, result desk.Result) 
 // removableMessages returns an option for each of the messages that can be removed, newest first.
 func removableMessages(r desk.Reader, chat *desk.Chat, messages []*desk.ChatMessage, now desk.Time, describe func(*desk.ChatMessage) string) (out []Option) {
 	for _, m := range slices.Backward(messages) {
-		whose := "From " + speaker(chat, m, PublicNames(r))
+		whose := "From " + stafftext.Speaker(chat, m, stafftext.PublicNames(r))
 		if m.Kind == desk.NoteMessage {
-			whose = "Note by " + inline(PublicNames(r)(m.By), 40)
+			whose = "Note by " + wording.Inline(stafftext.PublicNames(r)(m.By), 40)
 		}
 		if r.IsRemovableMessage(m) {
 			out = append(out, messageOption(whose, m, now, describe))
@@ -281,11 +282,14 @@ func (cc *commandContext) askWhichMessage(inv invocation) Response {
 	for _, o := range options[:min(len(options), maxRedactChoices)] {
 		l.entries = append(l.entries, listEntry{label: o.Label, command: inv.cmd.name, value: o.Value})
 	}
+
+	a := cc.answerf("You can redact these from chat %d, newest first. This can't be undone.", inv.chat)
 	if len(options) > maxRedactChoices {
 		l.note = "Older messages can be removed on the chat's page."
+		a = cc.withPage(a, inv.chat, 0)
 	}
 
-	return cc.withList(l, cc.answerf("You can redact these from chat %d, newest first. This can't be undone.", inv.chat)).
+	return cc.withList(l, a).
 		withSteps(cc.formStep("Redact a word", "redact", inv.chat, "WORD"))
 }
 

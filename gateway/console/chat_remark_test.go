@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/wording"
 )
 
 // newRemarkDesk returns a desk on which Sally has claimed chat 1, and then runs the script's lines.
@@ -14,7 +15,7 @@ func newRemarkDesk(t *testing.T, script ...string) *scriptRunner {
 	sr := newScriptRunner(t)
 	sr.out = &strings.Builder{}
 	for account, name := range map[string]string{"june": "June Park", "will": "Will Stone", "jruiz": "José Ruiz", "sbell": "Sally Bell"} {
-		first, _ := cutWord(name)
+		first, _ := wording.CutWord(name)
 		sr.s.admin(&desk.SetStaff{Staff: desk.Staff{
 			Account: account, Name: name, PublicName: first, Role: desk.RoleOperator, Departments: []string{"reference"},
 		}})

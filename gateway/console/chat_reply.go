@@ -3,17 +3,19 @@
 package console
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
+	"refdesk/gateway/stafftext"
 )
 
 // ReplyTarget identifies the message that an Input replies to (XEP-0461).
 type ReplyTarget struct {
 	Seq      uint64   // the event that delivered the message, if the desk sent it
 	IDs      []string // its candidate IDs, if the sender wrote it (see Input.ID)
+	Ring     uint64   // the chat, if it is a ring at the bot; taken from its ID, never from its text
 	Note     bool     // it is known to show an internal note
 	FullBody string   // the reply's body, including any fallback quotation
 }
@@ -30,15 +32,15 @@ var replyReasons = map[string]string{
 
 var (
 	// transcriptNoteRE matches a note in the output of !history (see speaker).
-	transcriptNoteRE = regexp.MustCompile(`(?m)^\(.+\) Note \(.+\): `)
+	transcriptNoteRE = lazyregexp.New(`(?m)^\(.+\) Note \(.+\): `)
 
 	// quotedNoteCommandRE matches the quotation of a note as its author typed it.
-	quotedNoteCommandRE = regexp.MustCompile(`(?im)^> (!n(ote)?\s|>>)`)
+	quotedNoteCommandRE = lazyregexp.New(`(?im)^> (!n(ote)?\s|>>)`)
 )
 
 // ContainsStaffOnlyText reports whether an answer from the console contains an internal note or a staff-only FAQ.
 func ContainsStaffOnlyText(text string) bool {
-	return strings.Contains(text, noteMarker) || transcriptNoteRE.MatchString(text) || quotesStaffFAQ(text)
+	return strings.Contains(text, stafftext.NoteMarker) || transcriptNoteRE().MatchString(text) || quotesStaffFAQ(text)
 }
 
 // parseInput classifies the input's body. It marks text as held if it replies to a message that the
@@ -71,7 +73,7 @@ func (cc *commandContext) replyHoldReason() string {
 	followsNote := slices.ContainsFunc(messages, func(m *desk.ChatMessage) bool {
 		return m.Kind == desk.NoteMessage && m.Seq < target.Seq
 	})
-	quoted := quotesStaffText(target.FullBody) || quotedNoteCommandRE.MatchString(target.FullBody)
+	quoted := quotesStaffText(target.FullBody) || quotedNoteCommandRE().MatchString(target.FullBody)
 	if target.Note || followsNote || quoted || cc.isTicketNote(target.Seq) {
 		return holdNoteReply
 	}

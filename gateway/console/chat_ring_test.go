@@ -9,13 +9,14 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
+	"refdesk/gateway/stafftext"
 )
 
 func TestRing(t *testing.T) {
 	const claim = "\nReply 42 to claim"
 	for name, tc := range map[string]struct {
 		chat     desk.Chat
-		ring     Ring
+		ring     stafftext.Ring
 		wait     time.Duration
 		question string
 		want     string
@@ -26,12 +27,12 @@ func TestRing(t *testing.T) {
 		"no URL":     {chat: desk.Chat{PageURL: "::%"}, question: "x", want: `Guest asks: "x"` + claim},
 		"repeat":     {wait: 40 * time.Second, question: "x", want: "Guest asks: \"x\"\nWaiting 40 s: reply 42 to claim"},
 		"partner's": {
-			chat: desk.Chat{Locale: "de"}, ring: Ring{Department: "Harbour"},
+			chat: desk.Chat{Locale: "de"}, ring: stafftext.Ring{Department: "Harbour"},
 			want: "Guest is waiting, in German.\nHarbour: reply 42 to claim",
 		},
 		"all details": {
 			chat: desk.Chat{Name: "Mia", PageURL: "https://library.example/%C3%B6ffnung?id=1#top"},
-			ring: Ring{Department: "eBooks", WasWith: "Ana"}, wait: 65 * time.Minute, question: "x",
+			ring: stafftext.Ring{Department: "eBooks", WasWith: "Ana"}, wait: 65 * time.Minute, question: "x",
 			want: "Mia asks: \"x\"\neBooks, waiting 1 h, was with Ana, on /öffnung?id=1: reply 42 to claim",
 		},
 		"name imitates the desk":  {chat: desk.Chat{Name: "Desk"}, question: "x", want: `Patron asks: "x"` + claim},
@@ -74,7 +75,7 @@ func TestRingNamesPreviousOwnerAndDepartment(t *testing.T) {
 				return err
 			}
 
-			ring, err := ReadRing(r, account, chat, sr.s.Now())
+			ring, err := stafftext.ReadRing(r, account, chat, sr.s.Now())
 			if _, got, _ := strings.Cut(ring.ForXMPP(), "\n"); got != want {
 				t.Errorf("%s: got %q, want %q", account, got, want)
 			}

@@ -8,10 +8,11 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/wording"
 )
 
 func parseSlotMode(args string) (fixed, ok bool) {
-	switch normalizeWord(args) {
+	switch wording.NormalizeWord(args) {
 	case "slots", "slot", "lines", "line":
 		return true, true
 	case "chats", "chat":
@@ -32,7 +33,7 @@ func setSlotMode(cc *commandContext, inv invocation) Response {
 			other = cc.step("Use one contact per chat", "mode", 0).withArgs("chats")
 		}
 		if inv.args != "" {
-			current = refusal("Not changed", "the modes are slots and chats. "+current)
+			return cc.refusef(notChanged, "the modes are slots and chats. %s", current).withSteps(other)
 		}
 
 		return cc.answerf("%s", current).withSteps(other)
@@ -53,7 +54,7 @@ func (cc *commandContext) slotNames() string {
 	}
 	names := make([]string, desk.ChatSlotCount)
 	for i := range names {
-		names[i] = jidLink(cc.opts.SlotAddress(uint64(i + 1)))
+		names[i] = wording.JIDLink(cc.opts.SlotAddress(uint64(i + 1)))
 	}
 	return strings.Join(names, " ") + " (your chat slots)"
 }
@@ -81,7 +82,7 @@ func (cc *commandContext) resolveSlot() (why string) {
 
 	whose := "another patron's"
 	if chat, _ := cc.chat(u.Chat); chat != nil && chat.Name != "" {
-		whose = inline(chat.Name, 40) + "'s"
+		whose = wording.Inline(chat.Name, 40) + "'s"
 	}
 	return fmt.Sprintf("this slot has %s chat now, number %d", whose, u.Chat)
 }
@@ -104,7 +105,7 @@ func (cc *commandContext) rejectSlotInput(why string) Response {
 	switch p.kind {
 	case kindText, kindAmbiguous, kindHeld:
 		if chat == 0 {
-			a := cc.freeSlotAnswer(refusal(notSent, why+"."))
+			a := cc.freeSlotAnswer(why + ".").asRefused(notSent)
 			a.Unsent = typed
 			return a
 		}
@@ -112,13 +113,13 @@ func (cc *commandContext) rejectSlotInput(why string) Response {
 		if _, posted := cc.checkDelayed(chat, p.text); posted { // clients resend unacknowledged messages
 			return Response{Posted: true, Chat: chat}
 		}
-		return cc.withUnsent(cc.hold(p.text, holdSlotChanged, refusal(notSent, why+".")), p.text, "Send it to the patron there")
+		return cc.withUnsent(cc.hold(p.text, holdSlotChanged, why+"."), p.text, "Send it to the patron there")
 	case kindEmpty:
-		return cc.answerf("%s", emptyMessage)
+		return cc.refuseEmpty()
 	}
 
 	if chat == 0 {
-		return cc.freeSlotAnswer(refusal(notDone, why+"."))
+		return cc.freeSlotAnswer(why + ".").asRefused(notDone)
 	}
 	return cc.refusef(notDone, "%s. If you mean that chat, please send this again: %s", why, typed)
 }
@@ -137,7 +138,7 @@ func (cc *commandContext) freeSlotAnswer(failure string) Response {
 // number.
 func (cc *commandContext) worksInFreeSlot() bool {
 	p := cc.grammar.parse(cc.in.Body, false, cc.in.Reply)
-	first, _ := cutWord(p.args)
+	first, _ := wording.CutWord(p.args)
 	return p.kind == kindCommand && (p.cmd.scope == scopeDesk || isNumber(first))
 }
 

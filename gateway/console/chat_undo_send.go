@@ -11,14 +11,16 @@ import (
 	"refdesk/gateway/wording"
 )
 
-const noEmailToUndo = "Not cancelled: no email of yours is waiting to be sent. It may already have left."
+func (cc *commandContext) refuseWithoutEmail() Response {
+	return cc.refusef("Not cancelled", "no email of yours is waiting to be sent. It may already have left.")
+}
 
 // maxRecentEntries is how many of a ticket's entries are searched for emails that can be cancelled.
 const maxRecentEntries = 50
 
 // isUndoSend reports whether the command is "!undo send", which never undoes anything but an email.
 func isUndoSend(inv invocation) bool {
-	return inv.cmd.name == "undo" && normalizeWord(inv.args) == "send"
+	return inv.cmd.name == "undo" && wording.NormalizeWord(inv.args) == "send"
 }
 
 // ticketEntriesOf returns the newest entries of a chat's ticket, if the sender may read them. After a
@@ -104,7 +106,7 @@ func (cc *commandContext) withRedirectNotice(a Response, chat uint64, address st
 			a.Text += " The ticket keeps its own address, which you can change there."
 		}
 		if to := cc.replyAddress(c); to.Ticket != 0 && to.Email != "" {
-			a.Text += " Until then, replies go to " + inline(to.Email, 254) + "."
+			a.Text += " Until then, replies go to " + wording.Inline(to.Email, 254) + "."
 		}
 		return a
 	}
@@ -128,7 +130,7 @@ func (cc *commandContext) withRedirectNotice(a Response, chat uint64, address st
 
 // undoSendInChat cancels the emails that heldEmails returned.
 func (cc *commandContext) undoSendInChat(inv invocation, held []*desk.TicketEntry) Response {
-	response := cc.answerf(noEmailToUndo)
+	response := cc.refuseWithoutEmail()
 	var shared, drafted, detail string
 	for _, e := range held {
 		result, err := cc.ticketOps().UnsendStep(cc.ctx, fmt.Sprint("undo-", e.Seq), e.Ticket, e.N)
@@ -146,7 +148,7 @@ func (cc *commandContext) undoSendInChat(inv invocation, held []*desk.TicketEntr
 			detail = wording.UndoneDetail(result)
 		}
 		response.Reply = result
-		response.Text = "Sending cancelled." + shared + drafted + detail
+		response = response.withText("Sending cancelled.%s%s%s", shared, drafted, detail)
 	}
 
 	if drafted != "" {

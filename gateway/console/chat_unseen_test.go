@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/stafftext"
 )
 
 // unseenAnswer leaves chat 1 with an answer that reached the patron's browser, but was not displayed.
@@ -57,8 +58,8 @@ func TestOfflineNoticeReportsMessagesWithheldForDanger(t *testing.T) {
 		danger        bool
 		receipt, want string
 	}{
-		{true, "receives", repliesWithheld + " They have not seen the last one."},
-		{true, "sees", repliesWithheld + " If email is safe"},
+		{true, "receives", stafftext.RepliesWithheld + " They have not seen the last one."},
+		{true, "sees", stafftext.RepliesWithheld + " If email is safe"},
 		{false, "receives", emailed + "\n"},
 	} {
 		sr := newScriptRunner(t)

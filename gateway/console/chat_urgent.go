@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/wording"
 )
 
@@ -54,7 +55,7 @@ func listUrgent(cc *commandContext) Response {
 		urgent = r.UrgentChats()
 		for _, u := range urgent[:min(len(urgent), maxChats)] {
 			if chat, err := r.Chat(u.Chat); err == nil {
-				lines = append(lines, "\n"+s.chatLine(chat)+", called by "+s.nameOrYou(u.By)+urgentReasonSuffix(u))
+				lines = append(lines, "\n"+s.chatLine(chat)+", called by "+s.nameOrYou(u.By)+stafftext.UrgentReasonSuffix(u))
 			}
 		}
 		return nil
@@ -69,13 +70,4 @@ func listUrgent(cc *commandContext) Response {
 	}
 	return cc.answerf("%s:%s%s", wording.Count(len(urgent), "urgent chat"), strings.Join(lines, ""), andMore(len(urgent))).
 		withSteps(cc.step("Resolve the first", "settle", urgent[0].Chat))
-}
-
-// urgentReasonSuffix returns ": " and the quoted reason why a chat is urgent, or "" if none was
-// given.
-func urgentReasonSuffix(u *desk.UrgentChat) string {
-	if u.Why == "" {
-		return ""
-	}
-	return ": " + quoted(u.Why, 200)
 }

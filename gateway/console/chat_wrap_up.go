@@ -7,28 +7,23 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/ops/chatstate"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/wording"
 )
 
-// mustWrapUp reports whether an ended chat awaits the account's decision.
-func mustWrapUp(chat *desk.Chat, me string) bool { return chat.NeedsWrapUp() && chat.Owner == me }
-
-// isUndecided is like mustWrapUp, but excludes chats from before feature level 7, which only lack a
-// tag.
-func isUndecided(chat *desk.Chat, me string) bool {
-	return mustWrapUp(chat, me) && chat.FollowUp == desk.WaitInWrapUp
-}
-
 // canFollowUp also accepts an open chat without its patron, which !followup ends.
 func canFollowUp(chat *desk.Chat, me string) bool {
-	return isUndecided(chat, me) || (chat.ClaimedWithoutPatron() && chat.Owner == me)
+	return chatstate.IsUndecided(chat, me) || (chat.ClaimedWithoutPatron() && chat.Owner == me)
 }
 
-func canClose(chat *desk.Chat, me string) bool { return isOwner(chat, me) || isUndecided(chat, me) }
+func canClose(chat *desk.Chat, me string) bool {
+	return chatstate.IsOwner(chat, me) || chatstate.IsUndecided(chat, me)
+}
 
 // marksAnswered reports whether cmd is !close in a chat that has already ended.
 func (s *snapshot) marksAnswered(cmd *command) bool {
-	return cmd.name == "close" && s.chat != nil && isUndecided(s.chat, s.me)
+	return cmd.name == "close" && s.chat != nil && chatstate.IsUndecided(s.chat, s.me)
 }
 
 // label returns a command's name in menus and forms.
@@ -51,7 +46,7 @@ func listWrapUps(cc *commandContext, _ invocation) Response {
 		for _, chat := range chats[:min(len(chats), maxChats)] {
 			line := s.chatLine(chat)
 			if question := r.WaitingQuestion(chat); question != nil {
-				line += ": " + quoted(question.Body(), 100)
+				line += ": " + wording.Quoted(question.Body(), 100)
 			}
 			lines = append(lines, line)
 		}
@@ -79,7 +74,7 @@ func (cc *commandContext) wrapUpSteps(chat *desk.Chat) []NextStep {
 func (cc *commandContext) answeredAnswer(a Response, tags []string) Response {
 	a.Text = fmt.Sprintf("Chat %d is marked as answered.", a.Chat)
 	if len(tags) > 0 {
-		a.Text = fmt.Sprintf("Chat %d is marked as answered and tagged %s.", a.Chat, formatTags(tags))
+		a.Text = fmt.Sprintf("Chat %d is marked as answered and tagged %s.", a.Chat, stafftext.FormatTags(tags))
 	}
 	return a.withSteps(cc.step("Undo", "undo", a.Chat))
 }

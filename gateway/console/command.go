@@ -53,6 +53,9 @@ type command struct {
 	// name with its "!".
 	unguarded bool
 
+	// needsBang marks a command whose name is text without its "!", even at the bot.
+	needsBang bool
+
 	minRole      desk.Role
 	scope        scope
 	number       numberArg
@@ -82,8 +85,10 @@ type command struct {
 	// Position in the "!" menu of a chat or ticket, and of the bot; 0 omits the command.
 	menuRank, botMenuRank int
 	botEntries            func(s *snapshot, cmd *command) []listEntry // nil: one entry with the command name
+	fitsNow               func(cc *commandContext, s *snapshot) bool  // nil: whenever it applies
 	alwaysInMenu          bool                                        // listed wherever it applies, even if the menu is full
-	publishes             bool                                        // sends text to the patron, so menus never run it
+	publishes             bool                                        // sends text to the patron, so menus never run it, unless listsAlone
+	listsAlone            bool                                        // without arguments it only shows a list
 
 	// fields builds the command's form. If it is nil, the form is empty.
 	fields func(s *formView) []Field
@@ -98,6 +103,7 @@ type command struct {
 // ticketCommand defines a command's behaviour on tickets. run is nil for chat-only commands.
 type ticketCommand struct {
 	help      string // overrides command.help
+	menuLabel string // overrides command.label in the "!" menu
 	noForward bool   // not offered in a forward, where the desk refuses it
 	appliesTo func(ticket *desk.Ticket, me string) bool
 	offeredIn func(d *desk.Department) bool

@@ -2,7 +2,10 @@
 
 package console
 
-import "refdesk/cluster/desk"
+import (
+	"refdesk/cluster/desk"
+	"refdesk/gateway/ops/chatstate"
+)
 
 // handlingCommands escalate, moderate, correct and annotate a conversation.
 var handlingCommands = []command{
@@ -12,7 +15,7 @@ var handlingCommands = []command{
 		args:         "QUESTION",
 		label:        "Ask colleagues",
 		help:         "asks the colleagues who are online",
-		longHelp:     "They get a direct message from you. In a chat, the question is also saved as a note.",
+		longHelp:     "They get a direct message from you. In a chat or ticket, the question is also saved as a note. If an admin has set it up, your team's channel, such as Teams, gets a link without your words.",
 		minRole:      desk.RoleTrainee,
 		needs:        mayAnnotate,
 		scope:        scopeEither,
@@ -45,7 +48,7 @@ var handlingCommands = []command{
 		topic:     topicColleagues,
 		label:     "Answer a call for help",
 		help:      "answers a colleague's call for help",
-		longHelp:  "Your colleague is notified, and you can read the chat without the patron knowing. If there is only one call, you can omit the chat number. You can also send the bot just the number: 42",
+		longHelp:  "Your colleague is notified, and you can read the chat without the patron knowing. If there is only one call, you can omit the chat number. You can also send the bot just the number, or give the ring a thumbs-up. To answer as well, put your text after the number, as in 42 Good morning, and confirm with !ok.",
 		minRole:   desk.RoleTrainee,
 		scope:     scopeEither,
 		number:    anyNumber,
@@ -82,8 +85,7 @@ var handlingCommands = []command{
 		needs:     mayInvolveOthers,
 		scope:     scopeChat,
 		number:    strictNumber,
-		appliesTo: isOwner,
-		menuRank:  60,
+		appliesTo: chatstate.IsOwner,
 		freeText:  true,
 		fields:    banFields,
 		readForm:  readBanForm,
@@ -129,8 +131,8 @@ var handlingCommands = []command{
 		name:      "undo",
 		topic:     topicChats,
 		label:     "Undo",
-		help:      "undoes your last tag, release or close within a minute, or a dismissal within a day; !undo send cancels an email before it is sent",
-		longHelp:  "At the bot, !undo alone undoes what you have just done there. In a ticket, it changes nothing after another command, such as !close or !note, and shows what to type instead. In a ticket or forward, !undo draft discards your whole draft and shows you its text.",
+		help:      "undoes your last action in this window within a minute: a message, FAQ, file, note, tag, release or close; !undo send cancels an email before it is sent",
+		longHelp:  "It removes a message or note for good, and only if sending it was the last thing that you typed there, on that device. On the Chats page it removes none. It also undoes a dismissal within a day, and a swap request. In a ticket or forward, !undo draft discards your whole draft and shows you its text.",
 		minRole:   desk.RoleTrainee,
 		scope:     scopeChat,
 		number:    ownNumber,
@@ -138,8 +140,8 @@ var handlingCommands = []command{
 		menuRank:  19,
 		run:       undoChat,
 		ticket: ticketCommand{
-			help: "cancels an email before it is sent, or removes the draft's last line or file; !undo draft discards the whole draft",
-			run:  undoMail,
+			help: "undoes your last note, assignment, snooze or close, cancels an email before it is sent, or removes the draft's last line or file; !undo draft discards the whole draft",
+			run:  undoInTicket,
 		},
 	},
 	{
@@ -178,7 +180,7 @@ var handlingCommands = []command{
 		multiline:    true,
 		allowDelayed: true,
 		appliesTo:    anyChat,
-		menuRank:     9,
+		menuRank:     21,
 		fields: staticFields(Field{
 			Var:      varText,
 			Label:    "Note (colleagues can read it, and @name notifies one)",
@@ -193,19 +195,19 @@ var handlingCommands = []command{
 		topic:     topicChats,
 		args:      "TAGS",
 		label:     "Add tags",
-		help:      "tags a chat; the first letters of a tag are enough",
+		help:      "tags a chat; one word or the first letters of a tag are enough",
 		intro:     "Choose the tags that describe the question.",
 		longHelp:  "Use names (!tag renew, print) or the numbers from !tags (!tag 1 3). You can also tag closed chats. Tagging a chat that you have to wrap up marks it as answered.",
 		minRole:   desk.RoleTrainee,
 		needs:     mayAnnotate,
 		scope:     scopeChat,
 		appliesTo: anyChat,
-		menuRank:  7,
+		menuRank:  20,
 		readForm:  readTags,
 		run:       withTaggable(addTags),
 		fields:    func(s *formView) []Field { return []Field{s.tagField(true)} },
 		ticket: ticketCommand{
-			help:      "tags a ticket; the first letters of a tag are enough",
+			help:      "tags a ticket; one word or the first letters of a tag are enough",
 			fields:    ticketTagFields,
 			noForward: true,
 			run:       withTaggable(addTags),
@@ -221,7 +223,6 @@ var handlingCommands = []command{
 		needs:     mayAnnotate,
 		scope:     scopeChat,
 		appliesTo: func(chat *desk.Chat, _ string) bool { return len(chat.Tags) > 0 },
-		menuRank:  21,
 		fields:    untagFields,
 		readForm:  readOne(varTag, "choose the tag to remove"),
 		run:       withTaggable(removeTag),
@@ -243,6 +244,19 @@ var handlingCommands = []command{
 		ticket:   ticketCommand{run: listTags},
 	},
 	{
+		name:         okCommand,
+		topic:        topicReplies,
+		label:        "Take the proposed step",
+		help:         "takes the step that the last answer proposed",
+		longHelp:     "It works for two minutes, in the same window and on the same device, until you type something else there. It does nothing if the text, the draft or the recipients have changed. It never overrides a warning, redacts or bans.",
+		hidden:       true,
+		unguarded:    true,
+		needsBang:    true,
+		allowDelayed: true, // refuseOutdated decides
+		minRole:      desk.RoleTrainee,
+		run:          refuseWithoutProposal, // Handle takes a pending one
+	},
+	{
 		name:      "send",
 		topic:     topicReplies,
 		label:     "Send held message",
@@ -253,8 +267,9 @@ var handlingCommands = []command{
 		sendsHeld: true,
 		publishes: true,
 		menuRank:  1,
+		fitsNow:   hasDraft,
 		fields:    heldFields,
 		run:       sendHeld,
-		ticket:    ticketCommand{help: "sends your draft", run: sendDraft},
+		ticket:    ticketCommand{menuLabel: "Send your draft", help: "sends your draft", run: sendDraft},
 	},
 }

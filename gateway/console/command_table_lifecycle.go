@@ -2,7 +2,10 @@
 
 package console
 
-import "refdesk/cluster/desk"
+import (
+	"refdesk/cluster/desk"
+	"refdesk/gateway/ops/chatstate"
+)
 
 // lifecycleCommands claim, transfer, join and close chats.
 var lifecycleCommands = []command{
@@ -11,7 +14,7 @@ var lifecycleCommands = []command{
 		topic:       topicChats,
 		label:       "Claim chat",
 		help:        "claims a waiting or missed chat",
-		longHelp:    "If only one chat is waiting, you can omit its number. You can also send the bot just the number: 42",
+		longHelp:    "If only one chat is waiting, you can omit its number. You can also send the bot just the number, or give the ring a thumbs-up. To answer as well, put your text after the number, as in 42 Good morning, and confirm with !ok.",
 		minRole:     desk.RoleTrainee,
 		needs:       mayClaim,
 		scope:       scopeChat,
@@ -23,7 +26,7 @@ var lifecycleCommands = []command{
 		botMenuRank: 2,
 		botEntries:  claimMenuEntries,
 		run:         claimChat,
-		ticket:      ticketCommand{help: "assigns a ticket to you", appliesTo: isUnassigned, noForward: true, run: claimTicket},
+		ticket:      ticketCommand{menuLabel: "Claim ticket", help: "assigns a ticket to you", appliesTo: isUnassigned, noForward: true, run: claimTicket},
 	},
 	{
 		name:      "claim!",
@@ -46,8 +49,7 @@ var lifecycleCommands = []command{
 		minRole:   desk.RoleTrainee,
 		scope:     scopeChat,
 		number:    ownNumber,
-		appliesTo: isOwner,
-		menuRank:  20,
+		appliesTo: chatstate.IsOwner,
 		run: withNextStep("Claim it again", "claim",
 			simpleRun("Not released", "Chat $number is back in the queue.", func(inv invocation) desk.Command {
 				return &desk.ReleaseChat{Chat: inv.chat}
@@ -68,8 +70,8 @@ var lifecycleCommands = []command{
 		minRole:   desk.RoleTrainee,
 		needs:     mayInvolveOthers,
 		scope:     scopeChat,
-		appliesTo: isOwner,
-		menuRank:  8,
+		appliesTo: chatstate.IsOwner,
+		menuRank:  13,
 		fields:    transferFields,
 		readForm:  readRecipient("choose a recipient"),
 		run:       transferChat,
@@ -123,7 +125,7 @@ var lifecycleCommands = []command{
 		scope:       scopeChat,
 		number:      anyNumber,
 		appliesTo:   canJoin,
-		menuRank:    11,
+		menuRank:    9,
 		run:         joinChat,
 	},
 	{
@@ -150,8 +152,8 @@ var lifecycleCommands = []command{
 		minRole:   desk.RoleTrainee,
 		scope:     scopeChat,
 		number:    ownNumber,
-		appliesTo: hasJoined,
-		menuRank:  10,
+		appliesTo: chatstate.HasJoined,
+		menuRank:  8,
 		run: simpleRun("", "You have left chat $number.", func(inv invocation) desk.Command {
 			return &desk.UnjoinChat{Chat: inv.chat}
 		}),
@@ -163,15 +165,17 @@ var lifecycleCommands = []command{
 		label:     "Close chat",
 		help:      "closes your chat",
 		intro:     "This also ends the chat for the patron.",
-		longHelp:  "A chat needs at least one tag: !close renewals, printing adds two, and !close 1 3 picks them from the last tag list. If the patron has sent a message you haven't seen, the bot shows it and keeps the chat open; !close! closes it anyway. For a chat that you have to wrap up, it records that the question was answered.",
+		longHelp:  "A chat needs at least one tag: !close renewals, printing adds two, !close hours takes the only tag with that word, and !close 1 3 picks them from the last tag list. If the patron has sent a message you haven't seen, the bot shows it and keeps the chat open; !close! closes it anyway. For a chat that you have to wrap up, it records that the question was answered.",
 		minRole:   desk.RoleTrainee,
 		scope:     scopeChat,
 		appliesTo: canClose,
 		menuRank:  6,
+		fitsNow:   mayBeFinished,
 		fields:    closeFields,
 		readForm:  readClose,
 		run:       withTaggable(closeChat),
 		ticket: ticketCommand{
+			menuLabel: "Close ticket",
 			help:      "closes a ticket, and adds any tags you name",
 			appliesTo: isOpen,
 			fields:    ticketTagFields,
@@ -188,7 +192,7 @@ var lifecycleCommands = []command{
 		hidden:    true,
 		minRole:   desk.RoleTrainee,
 		scope:     scopeChat,
-		appliesTo: isOwner,
+		appliesTo: chatstate.IsOwner,
 		run:       withTaggable(closeChat),
 	},
 	{
@@ -211,7 +215,7 @@ var lifecycleCommands = []command{
 		scope:     scopeChat,
 		number:    ownNumber,
 		appliesTo: canFollowUp,
-		menuRank:  28,
+		menuRank:  17,
 		fields:    ticketTagFields,
 		readForm:  readClose,
 		run:       withTaggable(followUpChat),

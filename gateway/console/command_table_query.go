@@ -2,28 +2,30 @@
 
 package console
 
-import "refdesk/cluster/desk"
+import (
+	"refdesk/cluster/desk"
+	"refdesk/gateway/stafftext"
+)
 
 // queryCommands list and search chats, tickets and people.
 var queryCommands = []command{
 	{
-		name:        "who",
-		topic:       topicPatrons,
-		args:        "[COLLEAGUE]",
-		label:       "About this patron",
-		help:        "shows the patron's details, or who is online",
-		readOnly:    true,
-		longHelp:    "In a chat, it shows the patron's details. Sent to the bot, !who lists the staff online, !who 42 shows a patron and !who ben shows a colleague.",
-		minRole:     desk.RoleTrainee,
-		scope:       scopeEither,
-		number:      anyNumber,
-		menuRank:    13,
-		botMenuRank: 7,
-		run:         whoIs,
-		ticket:      ticketCommand{run: describeTicket},
+		name:     "who",
+		topic:    topicPatrons,
+		args:     "[COLLEAGUE]",
+		label:    "About this patron",
+		help:     "shows the patron's details, or who is online",
+		readOnly: true,
+		longHelp: "In a chat, it shows the patron's details. Sent to the bot, !who lists the staff online, !who 42 shows a patron and !who ben shows a colleague.",
+		minRole:  desk.RoleTrainee,
+		scope:    scopeEither,
+		number:   anyNumber,
+		menuRank: 22,
+		run:      whoIs,
+		ticket:   ticketCommand{run: describeTicket},
 	},
 	{
-		name:      HistoryCommand,
+		name:      stafftext.HistoryCommand,
 		topic:     topicChats,
 		label:     "Chat history",
 		help:      "shows a chat's recent messages",
@@ -44,8 +46,8 @@ var queryCommands = []command{
 		help:        "lists the waiting chats",
 		readOnly:    true,
 		minRole:     desk.RoleTrainee,
-		menuRank:    22,
-		botMenuRank: 3,
+		botMenuRank: 4,
+		fitsNow:     hasWaitingChats,
 		run:         listQueue,
 	},
 	{
@@ -55,8 +57,7 @@ var queryCommands = []command{
 		help:        "lists your chats, pending transfers and chats to wrap up",
 		readOnly:    true,
 		minRole:     desk.RoleTrainee,
-		menuRank:    23,
-		botMenuRank: 4,
+		botMenuRank: 5,
 		run:         listMine,
 	},
 	{
@@ -66,8 +67,7 @@ var queryCommands = []command{
 		help:        "lists the missed chats",
 		readOnly:    true,
 		minRole:     desk.RoleOperator,
-		menuRank:    24,
-		botMenuRank: 5,
+		botMenuRank: 6,
 		run:         listMissed,
 	},
 	{
@@ -78,7 +78,7 @@ var queryCommands = []command{
 		help:        "lists your tickets and unassigned ones",
 		readOnly:    true,
 		minRole:     desk.RoleOperator,
-		botMenuRank: 6,
+		botMenuRank: 7,
 		run:         listTickets,
 	},
 	{

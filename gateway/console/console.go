@@ -12,6 +12,7 @@ import (
 	"refdesk/cluster/lib/lru"
 	"refdesk/gateway/ops/readaudit"
 	"refdesk/gateway/ops/ticketops"
+	"refdesk/gateway/wording"
 )
 
 // Options are the console's settings; the zero value is usable.
@@ -35,6 +36,13 @@ type Options struct {
 	// IsOwnAddress reports whether email to an address comes back to the desk. It may be nil.
 	IsOwnAddress func(ctx context.Context, address string) bool
 
+	// OwnText is ticketops.AnswerSource.OwnText.
+	OwnText func(ctx context.Context, e *desk.TicketEntry) (string, error)
+
+	// CopyAttachment stores attachment i of an email as a new file, and returns the command that adds it. The
+	// same key, unless it is empty, gives the same file ID. If it is nil, !use copies no files.
+	CopyAttachment func(ctx context.Context, e *desk.TicketEntry, i int, key string) (*desk.AddFile, error)
+
 	// RetryAudit takes an audit entry that could not be committed. It must not block, and may be nil.
 	RetryAudit func(desk.Actor, desk.RecordAccess)
 }
@@ -48,12 +56,12 @@ type Console struct {
 	sharedGrammar *grammar // used instead of grammar if several libraries share the desk
 	lists         lru.Cache[listKey, *numberedList]
 	chatLists     lru.Cache[listKey, []*numberedList] // the newest first; see list_chats.go
-	undoOffers    lru.Cache[string, undoOffer]        // by account
 	sendOffers    lru.Cache[sendOfferKey, sendOffer]
 	refusedCcs    lru.Cache[draftKey, refusedCc]
 	incomplete    lru.Cache[draftKey, incompleteDraft]
-	unknownWords  lru.Cache[draftKey, int]    // see countUnknownWords
-	otherActions  lru.Cache[draftKey, string] // see rememberTicketAction
+	unknownWords  lru.Cache[draftKey, int] // see countUnknownWords
+	windows       lru.Cache[windowKey, windowRecord]
+	lastTypedIn   lru.Cache[listKey, windowKey] // see typedHereLast
 	audit         *readaudit.Log
 	tickets       *ticketops.Service
 	onPages       bool // see ForWeb
@@ -68,12 +76,12 @@ func New(store desk.Store, now func() desk.Time, opts Options) *Console {
 		opts:          opts,
 		lists:         lru.New[listKey, *numberedList](maxLists),
 		chatLists:     lru.New[listKey, []*numberedList](maxLists),
-		undoOffers:    lru.New[string, undoOffer](maxLists),
 		sendOffers:    lru.New[sendOfferKey, sendOffer](maxLists),
 		refusedCcs:    lru.New[draftKey, refusedCc](maxLists),
 		incomplete:    lru.New[draftKey, incompleteDraft](maxLists),
 		unknownWords:  lru.New[draftKey, int](maxLists),
-		otherActions:  lru.New[draftKey, string](maxLists),
+		windows:       lru.New[windowKey, windowRecord](maxLists),
+		lastTypedIn:   lru.New[listKey, windowKey](maxLists),
 		audit:         audit,
 		tickets:       ticketops.New(store, audit, opts.IsOwnAddress),
 		grammar:       newGrammar(commands),
@@ -99,7 +107,11 @@ func (c *Console) Handle(ctx context.Context, in Input) (Response, error) {
 	in.Body = normalizeBody(in.Body)
 	cc := c.newContext(ctx, in)
 	if why := cc.resolveSlot(); why != "" && (cc.in.Conversation.Chat != 0 || (!cc.worksInFreeSlot() && !cc.picksListedChat())) {
-		return cc.finish(cc.rejectSlotInput(why))
+		a, err := cc.finish(cc.rejectSlotInput(why))
+		if err == nil {
+			a = cc.settleWindow(a)
+		}
+		return a, err
 	}
 
 	if l, ok := c.lists.Peek(listKey{cc.me(), cc.in.Conversation}); ok && l.kind == heldList {
@@ -107,25 +119,35 @@ func (c *Console) Handle(ctx context.Context, in Input) (Response, error) {
 		defer cc.dropHeldList()
 	}
 
-	p := cc.parseInput()
+	p := cc.preferSentence(cc.parseInput())
 	looksLikeCommand := p.kind != kindText && p.kind != kindEmpty && p.holdReason != holdQuotedNote && p.colleagueReason == ""
 	if in.Pasted && !cc.atBot() && looksLikeCommand {
 		return cc.finishInput(cc.handlePasted())
 	}
 
+	if a, outdated := cc.refuseOutdated(p); outdated {
+		cc.inert = true
+		return cc.finish(a)
+	}
+	if a, handled := cc.answerProposal(p); handled {
+		return cc.finishInput(a)
+	}
 	if a, handled := cc.answerYesOrNo(); handled {
+		return cc.finishInput(a)
+	}
+	if a, handled := cc.askForAudience(p); handled {
 		return cc.finishInput(a)
 	}
 
 	cc.resolveRetyped(p)
-	a := cc.withSettingsLink(cc.answer(p), p)
+	a := cc.withCorrection(cc.withSettingsLink(cc.answer(p), p), p)
 	cc.dropRetypedHeld(p, a)
 	return cc.finishInput(a)
 }
 
 // StartsCommand reports whether body starts with "!", but not with the escape "!!".
 func StartsCommand(body string) bool {
-	after, ok := cutSigil(strings.TrimLeftFunc(body, isInvisible), '!')
+	after, ok := cutSigil(strings.TrimLeftFunc(body, wording.IsInvisible), '!')
 	_, twice := cutSigil(after, '!')
 	return ok && !twice
 }
@@ -141,6 +163,10 @@ func (cc *commandContext) handlePasted() Response {
 			return cc.refuseTypo(ticket, heldForColleague(cc.in.Body, passage))
 		}
 
+		if a, handled := cc.askForAudience(parsedInput{kind: kindText, text: cc.in.Body}); handled {
+			return a
+		}
+
 		a := cc.addToDraft(ticket, cc.in.Body)
 		if a.Refused == nil && cc.err == nil {
 			a.Text += " It was part of a longer message, so it wasn't treated as a command."
@@ -153,19 +179,25 @@ func (cc *commandContext) handlePasted() Response {
 		text = before.Text + "\n" + text
 	}
 
-	why := refusal(notSent, "this line looks like a command, but more text came right after it. If it is one, type it again.")
+	const why = "this line looks like a command, but more text came right after it. If it is one, type it again."
 	return cc.withUnsent(cc.hold(text, holdPasted, why), text, sendAnyway)
 }
 
-// emptyMessage is the answer to a message with no visible characters.
-var emptyMessage = refusal(notSent, "your message was empty.")
+// refuseEmpty answers a message with no visible characters.
+func (cc *commandContext) refuseEmpty() Response {
+	return cc.refusef(notSent, "your message was empty.")
+}
 
 // answer handles a parsed message: it runs a command, or sends, drafts or holds the text.
 func (cc *commandContext) answer(p parsedInput) Response {
+	if a, handled := cc.answerRingReply(p); handled {
+		return a
+	}
+
 	inTicket := cc.in.Conversation.Ticket != 0
 	switch p.kind {
 	case kindEmpty:
-		return cc.answerf("%s", emptyMessage)
+		return cc.refuseEmpty()
 	case kindMenu:
 		return cc.menu()
 	case kindPick:
@@ -215,10 +247,10 @@ func (c *Console) CheckRoomText(ctx context.Context, actor desk.Actor, body stri
 	case p.weak: // only staff read a room, and they talk about commands
 		return "", nil
 	case p.kind == kindHeld && (p.holdReason == holdMissingBang || p.holdReason == holdChatNumber):
-		return refusal(notPosted, "it looks like a command for the desk. "+instead+" To post it here, put another word first."), nil
+		return cc.refusef(notPosted, "%s", "it looks like a command for the desk. "+instead+" To post it here, put another word first.").withMarker().Text, nil
 	case p.kind == kindHeld && p.holdReason != holdQuote && p.holdReason != holdListNumber && p.holdReason != holdQuotedNote,
 		p.kind == kindCommand, p.kind == kindNote, p.kind == kindPick, p.kind == kindMenu:
-		return refusal(notPosted, "commands don't work in rooms. "+instead), nil
+		return cc.refusef(notPosted, "%s", "commands don't work in rooms. "+instead).withMarker().Text, nil
 	}
 
 	return "", nil

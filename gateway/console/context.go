@@ -12,6 +12,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/ops/activity"
+	"refdesk/gateway/stafftext"
 )
 
 // maxLiveDelay is the longest delay (XEP-0203) at which a message is still treated as live.
@@ -39,6 +40,17 @@ type commandContext struct {
 	rerun     bool // the input corrects a message that may have run as a command
 	listInUse bool // the answer shows the current list, or refers to it
 
+	refersBack bool      // the input is an !ok or !undo
+	inert      bool      // the input did nothing, and leaves lists and held texts as they are
+	proposal   *proposal // see proposeStep
+
+	bareUndo   bool        // the input is "!undo" alone
+	undidLast  bool        // it has undone the window's last action, unless it is refused
+	offersUndo bool        // the answer's text says what a bare !undo would do
+	reversal   reversal    // how to undo the input
+	cursor     desk.Cursor // see readCursor
+	lastResult desk.Result // of the latest accepted command
+
 	typed   *typedCommand // nil unless the input is a command
 	keptOut *numberedList // the heldList with the previous message, if that was kept out of a draft
 	unsaved *desk.Ticket  // the ticket being created, for placeholders; usually nil
@@ -62,7 +74,7 @@ func (cc *commandContext) finish(a Response) (Response, error) {
 	}
 
 	a.Next = cc.permittedSteps(a.Next)
-	a = cc.withAdvice(a)
+	a = cc.withAdvice(a).withMarker()
 	if cc.err != nil {
 		return Response{}, cc.err
 	}
@@ -84,21 +96,24 @@ func (cc *commandContext) finishInput(a Response) (Response, error) {
 		return a, err
 	}
 
-	cc.settleList()
-	cc.rememberTicketAction(a)
-	cc.rememberUndo(a)
+	if !cc.inert {
+		cc.settleList()
+		cc.readCursor()
+	}
 	if a.Posted { // the desk has done the rest while posting
-		return a, nil
+		return cc.settleWindow(a), nil
 	}
 
-	a = cc.settleHeld(a)
+	if !cc.inert {
+		a = cc.settleHeld(a)
+	}
 	cc.noteActivity()
 	if cc.err != nil && asRefusal(cc.err) == nil {
 		return Response{}, cc.err
 	}
 
 	cc.useUpKey(a)
-	return a, nil
+	return cc.withPatronNamed(cc.settleWindow(a)), nil
 }
 
 // useUpKeyTimeout keeps a command that changed nothing responsive while the cluster has no quorum.
@@ -176,6 +191,10 @@ func (cc *commandContext) propose(x desk.Command, key desk.IdempotencyKey) (resu
 
 	cc.err = err
 	cc.proposed = true
+	cc.lastResult = result
+	if isMessageToPatron(x) {
+		cc.rememberSent(result, false)
+	}
 	cc.cardMasked = cc.cardMasked || result.CardMasked
 	if result.SnoozeEnded != 0 {
 		cc.endedSnoozes = append(cc.endedSnoozes, result)
@@ -263,8 +282,7 @@ func (cc *commandContext) explainRefusal(refused *desk.Error, att attempt) Respo
 		a.Ticket = cc.in.Conversation.Ticket
 	}
 	if isKeyConflict(refused) {
-		a.Text = alreadyHandled
-		return a
+		return a.asRepeated()
 	}
 	if cc.err != nil {
 		return a
@@ -277,9 +295,13 @@ func (cc *commandContext) explainRefusal(refused *desk.Error, att attempt) Respo
 		return nil
 	})
 
+	a = a.asRefused(att.marker())
 	a.Unsent = att.text
+	if refused.Field == desk.FieldHeld || refused.Field == desk.FieldRecipients { // only the page can put these right
+		a = cc.withPage(a, 0, a.Ticket)
+	}
 	if asRefusal(cc.err) != nil { // the sender may not even read the data for the explanation
-		a.Text = refusal(att.failure, "you can't do that here.")
+		a = a.withText("you can't do that here.").asRefused(att.failure)
 		a.Next = nil
 		cc.err = nil
 	}
@@ -362,7 +384,7 @@ func (cc *commandContext) heldText(chat uint64) *desk.HeldText {
 
 // publicName returns a colleague's public name.
 func (cc *commandContext) publicName(account string) string {
-	return get(cc, func(r desk.Reader) string { return PublicNames(r)(account) })
+	return get(cc, func(r desk.Reader) string { return stafftext.PublicNames(r)(account) })
 }
 
 // syntax formats a command as the sender would type it: "!join" in a chat, "!join 42" at the bot.

@@ -18,6 +18,7 @@ func (cc *commandContext) dispatch(p parsedInput) Response {
 	}
 
 	inv := invocation{cmd: p.cmd, chat: p.chat, args: p.args, force: p.cmd.isForceVariant(), bareNumber: p.bareNumber}
+	cc.bareUndo = p.cmd.name == "undo" && p.args == "" && p.chat == 0
 	why := cc.parseTarget(&inv)
 	cc.typed = &typedCommand{invocation: inv}
 	if why != "" {
@@ -38,22 +39,22 @@ func (cc *commandContext) runOrAsk(inv invocation) Response {
 		if p := cc.sender(); p != nil && p.Role < inv.cmd.minRole {
 			return cc.run(inv) // which explains that
 		}
-		if p, ok := cc.offeredUndo(inv); ok {
-			return cc.dispatch(p)
+		if a, ok := cc.undoAtBot(inv); ok {
+			return a
 		}
-		return cc.withLastUndo(inv, cc.askForTarget(inv))
+		return cc.askForTarget(inv)
 	}
 	return cc.run(inv)
 }
 
 // afterFirstLine returns everything after the first line of body, trimmed.
 func afterFirstLine(body string) string {
-	body = strings.TrimLeftFunc(body, isInvisible)
-	i := strings.IndexFunc(body, isLineBreak)
+	body = strings.TrimLeftFunc(body, wording.IsInvisible)
+	i := strings.IndexFunc(body, wording.IsLineBreak)
 	if i < 0 {
 		return ""
 	}
-	return strings.TrimFunc(body[i:], isInvisible)
+	return strings.TrimFunc(body[i:], wording.IsInvisible)
 }
 
 // refuseMultiline rejects a single-line command that is followed by more lines. In a chat, those
@@ -71,8 +72,8 @@ func (cc *commandContext) refuseMultiline(cmd *command, below string) Response {
 		return a
 	}
 
-	why := refusal(notDone, word+" takes a single line. The text below it was not sent.")
-	return cc.withUnsent(cc.hold(p.text, holdLaterMessage, why), wording.Truncate(p.text, 500), "Send it to the patron")
+	a := cc.holdWithMarker(notDone, p.text, holdLaterMessage, word+" takes a single line. The text below it was not sent.")
+	return cc.withUnsent(a, wording.Truncate(p.text, 500), "Send it to the patron")
 }
 
 // parseTarget sets inv.chat from a leading number, which it removes from the arguments, or from the
@@ -80,8 +81,8 @@ func (cc *commandContext) refuseMultiline(cmd *command, below string) Response {
 func (cc *commandContext) parseTarget(inv *invocation) (why string) {
 	cmd := inv.cmd
 	here := cc.in.Conversation.number()
-	first, more := cutWord(inv.args)
-	n, isNumber := parseNumber(strings.TrimPrefix(normalizeWord(first), "#"))
+	first, more := wording.CutWord(inv.args)
+	n, isNumber := parseNumber(strings.TrimPrefix(wording.NormalizeWord(first), "#"))
 
 	switch {
 	case cmd.scope == scopeDesk && inv.chat != 0:
@@ -108,7 +109,7 @@ func (cc *commandContext) parseTarget(inv *invocation) (why string) {
 		return `an earlier message needs the word "held", as in ` + cc.syntax(cmd.name, inv.chat) + " held NUMBER."
 	}
 	if isNumber && cmd.sendsHeld && cc.in.Conversation.Ticket != 0 && uint64(n) != here {
-		return fmt.Sprintf("here, !send only applies to this conversation.\nSend another, at the bot: !send %s", inline(inv.args, 40))
+		return fmt.Sprintf("here, !send only applies to this conversation.\nSend another, at the bot: !send %s", wording.Inline(inv.args, 40))
 	}
 	if _, isNumber := parseNumber(inv.args); isNumber && cmd.number != noNumber {
 		return fmt.Sprintf("here, %s only applies to chat %d.\nUse the other one, at the bot: !%s %s",
@@ -224,7 +225,7 @@ func targetList(s *snapshot, cmd *command, chats []*desk.Chat, tickets []*desk.T
 		e := listEntry{label: line, command: cmd.name, target: number}
 		if cmd.needsTypedArgs() {
 			e.command = ""
-			e.text = fmt.Sprintf("Type !%s %d %s: it %s.", cmd.name, number, cmd.args, cmd.help)
+			e.text = fmt.Sprintf("Type !%s %d %s: it %s.", cmd.name, number, cmd.args, s.asOffered(cmd).help)
 		}
 		l.entries = append(l.entries, e)
 	}
@@ -242,7 +243,7 @@ func targetList(s *snapshot, cmd *command, chats []*desk.Chat, tickets []*desk.T
 // run executes a command whose target is resolved.
 func (cc *commandContext) run(inv invocation) Response {
 	if why := cc.checkAllowed(inv); why != "" || cc.err != nil {
-		return Response{Text: why, Chat: inv.chat, Ticket: inv.ticket, Command: inv.cmd.name}
+		return Response{Text: why, Chat: inv.chat, Ticket: inv.ticket, Command: inv.cmd.name}.asRefused(notDone)
 	}
 
 	if inv.cmd.readOnly {
@@ -270,8 +271,8 @@ func (cc *commandContext) run(inv invocation) Response {
 	return response
 }
 
-// checkAllowed returns a refusal if the sender's role is too low or the command arrived too
-// late, and "" otherwise.
+// checkAllowed returns the reason for a refusal if the sender's role is too low or the command arrived
+// too late, and "" otherwise.
 func (cc *commandContext) checkAllowed(inv invocation) (why string) {
 	p := cc.sender()
 	if cc.err != nil {
@@ -282,9 +283,9 @@ func (cc *commandContext) checkAllowed(inv invocation) (why string) {
 	role := p.Role
 	switch {
 	case role < cmd.minRole && inv.fromForm:
-		return refusal(notDone, fmt.Sprintf("this action isn't available to %s.", withArticle(role)))
+		return fmt.Sprintf("this action isn't available to %s.", withArticle(role))
 	case role < cmd.minRole:
-		return refusal(notDone, fmt.Sprintf("%s isn't available to %s.", cc.syntax(cmd.name, 0), withArticle(role)))
+		return fmt.Sprintf("%s isn't available to %s.", cc.syntax(cmd.name, 0), withArticle(role))
 	case cc.in.Delayed == 0 || cmd.readOnly || cmd.allowDelayed:
 		return ""
 	case cc.now.Sub(cc.in.Delayed) > maxLiveDelay:
@@ -294,7 +295,7 @@ func (cc *commandContext) checkAllowed(inv invocation) (why string) {
 	}
 
 	if why != "" {
-		why = refusal(notDone, fmt.Sprintf("%s. If you still want it, type %s again.", why, cc.syntax(cmd.name, inv.number())))
+		why = fmt.Sprintf("%s. If you still want it, type %s again.", why, cc.syntax(cmd.name, inv.number()))
 	}
 	return why
 }

@@ -5,6 +5,7 @@ package console
 import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/wording"
 )
 
@@ -17,7 +18,7 @@ func (c *Console) Briefing(r desk.Reader, me string, now desk.Time) (texts []str
 		return nil
 	}
 
-	withChat, _ := chatDepartments(r, p)
+	withChat, _ := stafftext.ChatDepartments(r, p)
 	if state, _, err := r.Duty(me, now); err != nil || (state != desk.DutyOn && len(withChat) > 0) {
 		return nil
 	}

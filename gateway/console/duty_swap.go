@@ -10,6 +10,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/wording"
 )
 
@@ -19,32 +20,14 @@ const maxShifts = 15
 // shortShiftList is how many shifts of each are shown when two staff members' are listed.
 const shortShiftList = 5
 
-// departmentShift is a dated shift and its department.
-type departmentShift struct {
-	desk.DatedShift
-	department *desk.Department
-}
-
-func (t departmentShift) key() string { return t.department.ID + "/" + rota.ShiftKey(t.DatedShift) }
-
-// text formats the shift as in "Mon 14 Sep 09:00–13:00 (Reference)". department may be empty.
-func (t departmentShift) text(department string) string {
-	hours := localTime(t.department, t.Interval.From).Format("Mon 2 Jan 15:04") + "–" +
-		strings.Replace(localTime(t.department, t.Interval.To).Format("15:04"), "00:00", "24:00", 1)
-	if department == "" {
-		return hours
-	}
-	return hours + " (" + department + ")"
-}
-
 // shiftText formats a shift for the sender.
-func (s *snapshot) shiftText(t departmentShift) string {
-	return t.text(s.departmentLabel(t.department.ID))
+func (s *snapshot) shiftText(t stafftext.DepartmentShift) string {
+	return t.Text(s.departmentLabel(t.Department.ID))
 }
 
 // upcomingShifts returns an account's next shifts in the sender's departments.
-func (s *snapshot) upcomingShifts(r desk.Reader, account string) ([]departmentShift, error) {
-	var out []departmentShift
+func (s *snapshot) upcomingShifts(r desk.Reader, account string) ([]stafftext.DepartmentShift, error) {
+	var out []stafftext.DepartmentShift
 	for _, id := range s.ownDepts {
 		calendar, err := r.Calendar(id)
 		if err != nil {
@@ -57,16 +40,16 @@ func (s *snapshot) upcomingShifts(r desk.Reader, account string) ([]departmentSh
 		}
 
 		for _, t := range rota.UpcomingShifts(s.depts[id], calendar, all, account, false, s.now) {
-			out = append(out, departmentShift{t, s.depts[id]})
+			out = append(out, stafftext.DepartmentShift{DatedShift: t, Department: s.depts[id]})
 		}
 	}
 
-	slices.SortStableFunc(out, func(a, b departmentShift) int { return cmp.Compare(a.Interval.From, b.Interval.From) })
+	slices.SortStableFunc(out, func(a, b stafftext.DepartmentShift) int { return cmp.Compare(a.Interval.From, b.Interval.From) })
 	return out[:min(len(out), maxShifts)], nil
 }
 
-func (cc *commandContext) upcomingShifts(s *snapshot, account string) []departmentShift {
-	return read(cc, func(r desk.Reader) ([]departmentShift, error) { return s.upcomingShifts(r, account) })
+func (cc *commandContext) upcomingShifts(s *snapshot, account string) []stafftext.DepartmentShift {
+	return read(cc, func(r desk.Reader) ([]stafftext.DepartmentShift, error) { return s.upcomingShifts(r, account) })
 }
 
 // incomingOffers returns the open shift offers addressed to the sender.
@@ -84,7 +67,7 @@ func swapFields(s *formView) []Field {
 
 	shifts, _ := s.upcomingShifts(s.r, s.me)
 	for _, t := range shifts {
-		what.Options = append(what.Options, Option{Label: s.shiftText(t), Value: t.key()})
+		what.Options = append(what.Options, Option{Label: s.shiftText(t), Value: t.Key()})
 	}
 
 	who := Field{Var: varTo, Label: "Who should cover it?", Type: ListSingle}
@@ -104,8 +87,8 @@ func readSwap(inv *invocation, v formValues) string {
 // swapShift lists shifts, asks a colleague to take one, or answers such a request.
 func swapShift(cc *commandContext, inv invocation) Response {
 	s := cc.snapshot()
-	first, more := cutWord(inv.args)
-	word := normalizeWord(first)
+	first, more := wording.CutWord(inv.args)
+	word := wording.NormalizeWord(first)
 	n, isNumber := parseNumber(word)
 	list := cc.step("List your shifts", "swap", 0)
 
@@ -138,7 +121,7 @@ func swapShift(cc *commandContext, inv invocation) Response {
 	if m.staff == nil || m.staff.Account == s.me {
 		return cc.refusef(notDone, "no colleague is called %s.", echoInput(inv.args)).withSteps(list)
 	}
-	if normalizeWord(m.rest) == "all" {
+	if wording.NormalizeWord(m.rest) == "all" {
 		return cc.listShifts(s, m.staff.Account, maxShifts)
 	}
 	return cc.listShifts(s, m.staff.Account, shortShiftList)
@@ -161,8 +144,8 @@ func (cc *commandContext) listShifts(s *snapshot, colleague string, limit int) R
 		}
 		for i, t := range shifts {
 			advice := s.shiftAdvice(t, len(l.entries)+1, colleague)
-			l.entries = append(l.entries, listEntry{label: whose + t.text(""), value: t.key(), text: advice, unlisted: i >= limit})
-			departments = append(departments, t.department.ID)
+			l.entries = append(l.entries, listEntry{label: whose + t.Text(""), value: t.Key(), text: advice, unlisted: i >= limit})
+			departments = append(departments, t.Department.ID)
 		}
 	}
 
@@ -173,7 +156,7 @@ func (cc *commandContext) listShifts(s *snapshot, colleague string, limit int) R
 
 	in, labels := cc.listDepartments(departments)
 	for i, label := range labels {
-		l.entries[i].label = joinFields(l.entries[i].label, label)
+		l.entries[i].label = wording.JoinFields(l.entries[i].label, label)
 	}
 
 	requests, answers := cc.shiftRequests(s)
@@ -208,7 +191,7 @@ func (cc *commandContext) shiftRequests(s *snapshot) (lines string, steps []Next
 }
 
 // shiftAdvice is the answer to picking shift n of a list, which may include a colleague's shifts.
-func (s *snapshot) shiftAdvice(t departmentShift, n int, colleague string) string {
+func (s *snapshot) shiftAdvice(t stafftext.DepartmentShift, n int, colleague string) string {
 	shift := s.shiftText(t)
 	name := s.publicName(colleague)
 	switch {
@@ -221,24 +204,24 @@ func (s *snapshot) shiftAdvice(t departmentShift, n int, colleague string) strin
 }
 
 // findShift returns the upcoming shift with the given key, or the zero value.
-func (cc *commandContext) findShift(s *snapshot, key string) departmentShift {
+func (cc *commandContext) findShift(s *snapshot, key string) stafftext.DepartmentShift {
 	_, shiftKey, _ := strings.Cut(key, "/")
 	account, _, _ := strings.Cut(shiftKey, "/")
 	for _, t := range cc.upcomingShifts(s, account) {
-		if t.key() == key {
+		if t.Key() == key {
 			return t
 		}
 	}
-	return departmentShift{}
+	return stafftext.DepartmentShift{}
 }
 
 // askForSwap offers the sender's shift with the given key. target is either the colleague who
 // should take it, or the list number or key of the shift wanted in exchange.
 func (cc *commandContext) askForSwap(s *snapshot, key, target string) Response {
 	give := cc.findShift(s, key)
-	want := departmentShift{}
+	want := stafftext.DepartmentShift{}
 	switch {
-	case give.department == nil:
+	case give.Department == nil:
 		return cc.refusef(notDone, "that shift is no longer on the rota.").withSteps(cc.step("List your shifts", "swap", 0))
 	case give.Staff != s.me:
 		return cc.refusef(notDone, "that is %s's shift. Please put the number of your own first.", s.publicName(give.Staff))
@@ -246,17 +229,17 @@ func (cc *commandContext) askForSwap(s *snapshot, key, target string) Response {
 		return cc.refusef(notDone, "the colleague is missing.").withSteps(cc.exampleStep("Ask for cover", "swap", "NUMBER NAME"))
 	}
 
-	x := &desk.OfferShift{Offer: desk.ShiftOffer{Department: give.department.ID, Give: give.DatedShift}}
-	if n, isNumber := parseNumber(normalizeWord(target)); isNumber || strings.Contains(target, "/") { // keys come from forms
+	x := &desk.OfferShift{Offer: desk.ShiftOffer{Department: give.Department.ID, Give: give.DatedShift}}
+	if n, isNumber := parseNumber(wording.NormalizeWord(target)); isNumber || strings.Contains(target, "/") { // keys come from forms
 		key := target
 		if l := cc.listWithEntry(shiftList, n); isNumber && l != nil {
 			key = l.entries[n-1].value
 		}
 
 		want = cc.findShift(s, key)
-		if want.department == nil || want.Staff == s.me || want.department.ID != give.department.ID {
+		if want.Department == nil || want.Staff == s.me || want.Department.ID != give.Department.ID {
 			return cc.refusef(notDone, "no colleague in %s has the shift %s.",
-				departmentName(give.department, give.department.ID), echoInput(target)).
+				stafftext.DepartmentName(give.Department, give.Department.ID), echoInput(target)).
 				withSteps(cc.exampleStep("See a colleague's shifts", "swap", "NAME"))
 		}
 
@@ -274,25 +257,40 @@ func (cc *commandContext) askForSwap(s *snapshot, key, target string) Response {
 	}
 
 	what := fmt.Sprintf("to take your shift %s", s.shiftText(give))
-	if want.department != nil {
+	if want.Department != nil {
 		what = fmt.Sprintf("to swap your shift %s for %s", s.shiftText(give), s.shiftText(want))
 	}
 
 	text := fmt.Sprintf("You have asked %s %s. Nothing changes until they agree.", s.publicName(x.Offer.To), what)
 	for _, o := range get(cc, func(r desk.Reader) []*desk.ShiftOffer { return r.ShiftOffers(s.now) }) {
-		if o.Department+"/"+rota.ShiftKey(o.Give) == give.key() && o.To != x.Offer.To {
+		if o.Department+"/"+rota.ShiftKey(o.Give) == give.Key() && o.To != x.Offer.To {
 			text += " Your request to " + s.publicName(o.To) + " is withdrawn."
 		}
 	}
+
+	cc.reversal.step = cc.step("Withdraw it", "swap", 0).withArgs("withdraw")
+	cc.reversal.run = func(cc *commandContext) Response { return cc.undoSwapRequest(x.Offer) }
 	return cc.changeRota(s, x, text)
+}
+
+// undoSwapRequest withdraws a request, unless it has been answered or replaced.
+func (cc *commandContext) undoSwapRequest(o desk.ShiftOffer) Response {
+	s := cc.snapshot()
+	waiting := get(cc, func(r desk.Reader) []*desk.ShiftOffer { return r.ShiftOffers(s.now) })
+	if !slices.ContainsFunc(waiting, func(w *desk.ShiftOffer) bool { return *w == o }) {
+		return cc.refusef(notUndone, "your request to %s was withdrawn or has already been answered.", s.publicName(o.To))
+	}
+
+	text := fmt.Sprintf("Your request to %s is withdrawn. The shift stays yours.", s.publicName(o.To))
+	return cc.changeRota(s, &desk.AnswerShiftOffer{Department: o.Department, Give: o.Give}, text)
 }
 
 // answerSwap accepts or declines a shift offer by number. The number is optional if there is only
 // one offer.
 func (cc *commandContext) answerSwap(s *snapshot, word, which string) Response {
 	offers := get(cc, s.incomingOffers)
-	which, _ = cutWord(which)
-	n, isNumber := parseNumber(normalizeWord(which))
+	which, _ = wording.CutWord(which)
+	n, isNumber := parseNumber(wording.NormalizeWord(which))
 	switch {
 	case len(offers) == 0:
 		return cc.refusef(notDone, "nobody has asked you to take a shift.")
@@ -321,11 +319,11 @@ func (cc *commandContext) withdrawSwap(s *snapshot, which string) Response {
 
 	l := &numberedList{kind: menuList, pick: "Withdraw one"}
 	for _, o := range offers {
-		shift := departmentShift{o.Give, s.depts[o.Department]}
+		shift := stafftext.DepartmentShift{DatedShift: o.Give, Department: s.depts[o.Department]}
 		l.entries = append(l.entries, listEntry{
 			label:   fmt.Sprintf("%s, you asked %s", s.shiftText(shift), s.publicName(o.To)),
 			command: "swap",
-			args:    "withdraw " + shift.key(),
+			args:    "withdraw " + shift.Key(),
 		})
 	}
 	return cc.withList(l, cc.answerf("Your requests:"))
@@ -344,7 +342,7 @@ func (cc *commandContext) answerOffer(s *snapshot, word, key string) Response {
 // replyToOffer accepts, declines or withdraws o, depending on word.
 func (cc *commandContext) replyToOffer(s *snapshot, o *desk.ShiftOffer, word string) Response {
 	text := map[string]string{
-		"yes":      s.shiftText(departmentShift{o.Give, s.depts[o.Department]}) + " is now yours.",
+		"yes":      s.shiftText(stafftext.DepartmentShift{DatedShift: o.Give, Department: s.depts[o.Department]}) + " is now yours.",
 		"no":       s.publicName(o.Give.Staff) + " has been told that you declined.",
 		"withdraw": fmt.Sprintf("%s no longer needs to answer. The shift stays yours.", s.publicName(o.To)),
 	}[word]
@@ -354,13 +352,13 @@ func (cc *commandContext) replyToOffer(s *snapshot, o *desk.ShiftOffer, word str
 // changeRota proposes a rota command and answers with text, or with the reason for a refusal.
 func (cc *commandContext) changeRota(s *snapshot, x desk.Command, text string) Response {
 	result, refused := cc.propose(x, cc.in.Key)
+	response := cc.answerf("%s", text)
 	if refused != nil {
 		e := *refused
 		e.Staff = s.nameOrYou(e.Staff)
-		text = refusal("Not changed", wording.Refusal(&e, nil)+".")
+		response = cc.refusef(notChanged, "%s.", wording.Refusal(&e, nil))
 	}
 
-	response := cc.answerf("%s", text)
 	response.Refused = refused
 	response.Reply = result
 	return response
@@ -368,32 +366,5 @@ func (cc *commandContext) changeRota(s *snapshot, x desk.Command, text string) R
 
 // offerText describes a shift offer to its recipient.
 func (s *snapshot) offerText(o *desk.ShiftOffer) string {
-	return formatShiftOffer(s.depts[o.Department], s.departmentLabel(o.Department), s.publicName(o.Give.Staff), o)
-}
-
-func formatShiftOffer(d *desk.Department, deptLabel, name string, o *desk.ShiftOffer) string {
-	if d == nil {
-		d = &desk.Department{ID: o.Department}
-	}
-	if o.Want.Staff != "" {
-		return fmt.Sprintf("%s has asked you to swap shifts: you would have %s, and %s %s.",
-			name, departmentShift{o.Give, d}.text(deptLabel), name, departmentShift{o.Want, d}.text(deptLabel))
-	}
-	return fmt.Sprintf("%s has asked you to take a shift: %s.", name, departmentShift{o.Give, d}.text(deptLabel))
-}
-
-// shiftOfferedText renders ShiftOffered for the offer's recipient.
-func shiftOfferedText(v eventView) string {
-	if v.e.To != v.me {
-		return ""
-	}
-
-	for _, o := range v.r.ShiftOffers(v.e.At) {
-		if o.To == v.me && o.Give.Staff == v.e.Staff && o.Give.Interval.From == desk.Time(v.e.Ref) {
-			d, _ := v.r.Department(o.Department)
-			return formatShiftOffer(d, departmentLabel(v.r, v.me, o.Department), v.expand("$staff"), o) +
-				v.hint("\nAccept: !swap yes\nDecline: !swap no")
-		}
-	}
-	return ""
+	return stafftext.FormatShiftOffer(s.depts[o.Department], s.departmentLabel(o.Department), s.publicName(o.Give.Staff), o)
 }

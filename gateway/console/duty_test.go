@@ -10,6 +10,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
+	"refdesk/gateway/stafftext"
 )
 
 // withRota gives the reference desk a rota, on a Monday at ten (eleven in Dublin): Sally until
@@ -81,12 +82,12 @@ func TestRotaText(t *testing.T) {
 	ask("sally", "rota", "Your shifts in Reference: 09:00–17:00, Wed 20:00–24:00 (Booking desk), 14 Sep 09:00–17:00, 21 Sep")
 	w.s.read(staff("sally"), func(r desk.Reader) error {
 		e := desk.Event{Kind: desk.DutyChanged, Staff: "sally", Value: "on", At: w.s.Now()}
-		if got, _ := EventForXMPP(r, "sally", e); got != "You are online for Reference until 17:00: chats ring for you." {
+		if got := stafftext.EventForXMPP(r, "sally", e).Text; got != "You are online for Reference until 17:00: chats ring for you." {
 			t.Errorf("coming on shift is told as %q", got)
 		}
 
 		e.At = w.s.Now().Add(2*24*time.Hour + 10*time.Hour)
-		if got, _ := EventForXMPP(r, "sally", e); got != "You are online for Reference until 24:00: chats ring for you." {
+		if got := stafftext.EventForXMPP(r, "sally", e).Text; got != "You are online for Reference until 24:00: chats ring for you." {
 			t.Errorf("a shift until midnight is told as %q", got)
 		}
 		return nil
@@ -111,7 +112,7 @@ func TestShiftsAreSwapped(t *testing.T) {
 		w.s.read(staff(who), func(r desk.Reader) error {
 			for i := len(all) - 1; i >= 0; i-- {
 				if all[i].Kind == kind {
-					if got, _ := EventForXMPP(r, who, all[i]); got != want {
+					if got := stafftext.EventForXMPP(r, who, all[i]).Text; got != want {
 						t.Errorf("%s is told %q, want %q", who, got, want)
 					}
 					return nil
@@ -132,6 +133,13 @@ func TestShiftsAreSwapped(t *testing.T) {
 	ask("ben", "swap no", "Sally has been told that you declined.")
 	told("sally", desk.ShiftAnswered, "Ben can't take your shift Wed 20:00. It stays yours.")
 	ask("ben", "swap yes", "Not done: nobody has asked you to take a shift.")
+	ask("sally", "swap 1 ben", "You have asked Ben")
+	ask("sally", "!undo", "Your request to Ben is withdrawn. The shift stays yours.")
+	ask("sally", "!undo", "Not undone: your last action here is already undone.")
+	ask("ben", "swap yes", "Not done: nobody has asked you to take a shift.")
+	ask("sally", "swap 1 ben", "You have asked Ben")
+	ask("ben", "swap no", "Sally has been told that you declined.")
+	ask("sally", "!undo", "Not undone: your request to Ben was withdrawn or has already been answered.")
 	ask("sally", "swap 1 ben", "You have asked Ben")
 	ask("sally", "swap 2 ben", "You have asked Ben")
 	ask("ben", "swap cancel", "no request of yours")
@@ -183,7 +191,7 @@ func TestNoDepartmentWarning(t *testing.T) {
 		}
 
 		w.s.read(staff("otto"), func(r desk.Reader) error {
-			if got, _ := EventForXMPP(r, "otto", desk.Event{Kind: desk.DutyChanged, Staff: "otto", Value: "off-shift", At: w.s.Now()}); got != want {
+			if got := stafftext.EventForXMPP(r, "otto", desk.Event{Kind: desk.DutyChanged, Staff: "otto", Value: "off-shift", At: w.s.Now()}).Text; got != want {
 				t.Errorf("coming online: %q", got)
 			}
 			return nil

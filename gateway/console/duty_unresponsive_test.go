@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/stafftext"
 )
 
 // assertTalk runs script lines, and checks that their output contains want.
@@ -29,9 +30,9 @@ func TestUnresponsiveStaffAndLeadsAreTold(t *testing.T) {
 	sr := newScriptRunner(t)
 	sr.s.admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.AutoOfflineSetting, Value: desk.SettingOn}})
 
-	sr.assertTalk("lena connects; lena: off; "+miss, "sally is told: "+unresponsiveText, "lena is told: Chat has closed for Reference")
+	sr.assertTalk("lena connects; lena: off; "+miss, "sally is told: "+stafftext.UnresponsiveText, "lena is told: Chat has closed for Reference")
 	sr.assertTalk("lena: who", "Reference: nobody online")
-	sr.assertTalk("ben disconnects; wait 1h; ben connects", "ben is told: "+unresponsiveText)
+	sr.assertTalk("ben disconnects; wait 1h; ben connects", "ben is told: "+stafftext.UnresponsiveText)
 	sr.assertTalk("sally: status", "sally reads: You are online")
 	sr.assertTalk("ben: hello?", "ben is told: You are online")
 }

@@ -10,9 +10,10 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
+	"refdesk/gateway/stafftext"
 )
 
-// TestMayHaveEventTextHasNoFalseNegatives generates random events. Whenever MayHaveEventText is false
+// TestMayHaveEventTextHasNoFalseNegatives generates random events. Whenever Delivery.MayHaveText is false
 // for an account, the event must have no text for it.
 func TestMayHaveEventTextHasNoFalseNegatives(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
@@ -42,7 +43,7 @@ func TestMayHaveEventTextHasNoFalseNegatives(t *testing.T) {
 			for _, account := range []string{"ana", "ben", "lena", "dora"} {
 				err := s.View(t.Context(), desk.StaffActor(account, ""), func(r desk.Reader) error {
 					for _, e := range b.Events {
-						if text, _ := EventForXMPP(r, account, e); text != "" && !MayHaveEventText(account, e) {
+						if text := stafftext.EventForXMPP(r, account, e).Text; text != "" && !stafftext.DeliveryOf(account, e).MayHaveText {
 							t.Errorf("%s would miss of %s: %s", account, e.Kind, text)
 						}
 					}

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/stafftext"
 )
 
 func TestEventForXMPP(t *testing.T) {
@@ -117,7 +118,7 @@ func TestEventForXMPP(t *testing.T) {
 		}
 
 		s.read(staff(c.to), func(r desk.Reader) error {
-			if got, ok := EventForXMPP(r, c.to, c.e); got != c.want || ok != (c.want != "") {
+			if got := stafftext.EventForXMPP(r, c.to, c.e).Text; got != c.want {
 				t.Errorf("%s to %s:\n%q, want\n%q", c.e.Kind, c.to, got, c.want)
 			}
 			return nil
@@ -283,7 +284,7 @@ func TestEventsOfTicketsAndShifts(t *testing.T) {
 		}
 
 		s.read(staff(c.to), func(r desk.Reader) error {
-			if got, ok := EventForXMPP(r, c.to, c.e); got != c.want || ok != (c.want != "") {
+			if got := stafftext.EventForXMPP(r, c.to, c.e).Text; got != c.want {
 				t.Errorf("%s to %s:\n%q, want\n%q", c.e.Kind, c.to, got, c.want)
 			}
 			return nil
@@ -324,7 +325,7 @@ func TestEventForWeb(t *testing.T) {
 		}, "sally", "Ben has assigned you ticket 3 Mia – To open the case: press twice."},
 	} {
 		s.read(staff(c.to), func(r desk.Reader) error {
-			if got, _ := EventForWeb(r, c.to, c.e); got != c.want {
+			if got := stafftext.EventForWeb(r, c.to, c.e).Text; got != c.want {
 				t.Errorf("%s to %s:\n%q, want\n%q", c.e.Kind, c.to, got, c.want)
 			}
 			return nil
@@ -346,7 +347,7 @@ func TestBackupProblemText(t *testing.T) {
 	begun := s.mustDo(node, &desk.BeginBackup{Node: "n0"}).At
 	said := func(to string) (text string) {
 		s.read(staff(to), func(r desk.Reader) error {
-			text, _ = EventForXMPP(r, to, desk.Event{Kind: desk.BackupProblem, Node: "n0"})
+			text = stafftext.EventForXMPP(r, to, desk.Event{Kind: desk.BackupProblem, Node: "n0"}).Text
 			return nil
 		})
 		return text
@@ -369,7 +370,7 @@ func TestWatchersReadAlong(t *testing.T) {
 	s, _ := newClaimedDesk(t)
 	s.mustDo(staff("ben"), &desk.JoinChat{Chat: 1, Watch: true})
 	s.read(staff("sally"), func(r desk.Reader) error {
-		if got, _ := EventForXMPP(r, "sally", desk.Event{Kind: desk.StaffJoined, Chat: 1, Staff: "ben"}); got != "Ben is watching chat 1." {
+		if got := stafftext.EventForXMPP(r, "sally", desk.Event{Kind: desk.StaffJoined, Chat: 1, Staff: "ben"}).Text; got != "Ben is watching chat 1." {
 			t.Errorf("EventLine() = %q, want a notice that Ben is watching", got)
 		}
 		return nil
@@ -383,7 +384,7 @@ func TestEventForXMPPSkipsEventsRenderedElsewhere(t *testing.T) {
 		desk.PatronDetached, desk.SessionOpened, desk.SessionClosed, desk.ShowChanged, desk.AccountDataChanged, desk.NodeIsUp, "unknown",
 	} {
 		s.read(staff("sally"), func(r desk.Reader) error {
-			if got, ok := EventForXMPP(r, "sally", desk.Event{Kind: kind, Chat: 1, Staff: "ben", To: "sally"}); ok || got != "" {
+			if got := stafftext.EventForXMPP(r, "sally", desk.Event{Kind: kind, Chat: 1, Staff: "ben", To: "sally"}).Text; got != "" {
 				t.Errorf("%s: got %q, want no text", kind, got)
 			}
 			return nil
@@ -416,25 +417,8 @@ func TestFormatChatMessage(t *testing.T) {
 		{desk.ChatMessage{From: desk.FromSystem, Kind: desk.TextMessage, Text: "a"}, `[Desk] To the patron: "a"`},
 	} {
 		s.read(staff("sally"), func(r desk.Reader) error {
-			if got := FormatChatMessage(r, "sally", &c.line); got != c.want {
+			if got := stafftext.FormatChatMessage(r, "sally", &c.line); got != c.want {
 				t.Errorf("%q, want %q", got, c.want)
-			}
-			return nil
-		})
-	}
-}
-
-func TestEventForXMPPWithAnonymousPatron(t *testing.T) {
-	s := newDeskStore(t)
-	s.populate()
-	s.openChat("", desk.OpenChat{Department: "reference", Question: "?"})
-	s.mustDo(staff("sally"), &desk.ClaimChat{Chat: 1})
-
-	for kind := range eventTexts {
-		s.read(staff("sally"), func(r desk.Reader) error {
-			text, _ := EventForXMPP(r, "sally", desk.Event{Kind: kind, Chat: 1, Staff: "ben", To: "sally", Value: "left"})
-			if strings.Contains(text, "  ") || strings.HasPrefix(text, " ") || (text != "" && text[:1] != strings.ToUpper(text[:1])) {
-				t.Errorf("%s: got %q, want a capitalised sentence without stray spaces", kind, text)
 			}
 			return nil
 		})
@@ -449,7 +433,7 @@ func TestBanScopeText(t *testing.T) {
 		all := s.events(0)
 
 		s.read(staff("sally"), func(r desk.Reader) error {
-			if got, _ := EventForXMPP(r, "sally", all[len(all)-1]); !MayHaveEventText("sally", all[len(all)-1]) || !strings.Contains(got, want) {
+			if got := stafftext.EventForXMPP(r, "sally", all[len(all)-1]).Text; !stafftext.DeliveryOf("sally", all[len(all)-1]).MayHaveText || !strings.Contains(got, want) {
 				t.Errorf("she reads %q, want %q", got, want)
 			}
 			return nil

@@ -10,6 +10,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/format/markdown"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/wording"
 )
 
@@ -43,7 +44,7 @@ func faqFields(s *formView) []Field {
 		case len(f.Options) == maxOptions:
 			f.Label = fmt.Sprintf("FAQ to send (the first %d; search for the others)", maxOptions)
 		default:
-			f.Options = append(f.Options, Option{Label: inline(q.Question, 160), Value: q.Slug})
+			f.Options = append(f.Options, Option{Label: wording.Inline(q.Question, 160), Value: q.Slug})
 		}
 	}
 
@@ -70,7 +71,7 @@ func readFAQ(inv *invocation, v formValues) string {
 // useFAQs searches the FAQs, or shows, sends or links one from the current list.
 func useFAQs(cc *commandContext, inv invocation) Response {
 	if len(inv.items) == 1 {
-		return cc.useFAQ(inv, inv.items[0], normalizeWord(inv.args))
+		return cc.useFAQ(inv, inv.items[0], wording.NormalizeWord(inv.args))
 	}
 
 	words := strings.Fields(inv.args)
@@ -97,17 +98,17 @@ func useFAQs(cc *commandContext, inv invocation) Response {
 
 	action := ""
 	if len(words) == 2 {
-		action = normalizeWord(words[1])
+		action = wording.NormalizeWord(words[1])
 	}
 
-	if n, isNumber := parseNumber(normalizeWord(words[0])); isNumber && (len(words) == 1 || isFAQAction(action)) {
+	if n, isNumber := parseNumber(wording.NormalizeWord(words[0])); isNumber && (len(words) == 1 || isFAQAction(action)) {
 		if l := cc.listToActOn(faqList, n); l != nil {
 			return cc.useFAQ(inv, l.entries[n-1].value, action)
 		}
 
 		if cc.listWithEntry(faqList, 1) == nil { // the sender may have skipped the list that FAQHint offers
 			if hits := cc.questionFAQs(inv.number()); len(hits) > 0 {
-				return cc.listFAQs(inv, hits, refusal(inv.publishMarker(), "choose an FAQ first. These come closest to the patron's question:"))
+				return cc.listFAQs(inv, hits, "choose an FAQ first. These come closest to the patron's question:").asRefused(inv.publishMarker())
 			}
 		}
 		return cc.refusef(inv.publishMarker(), "there is no FAQ %d in the latest list.", n).withSteps(search)
@@ -126,7 +127,7 @@ func (cc *commandContext) searchFAQs(inv invocation) Response {
 		return cc.answerf("The search index is being built. Please try again in a few minutes.")
 	}
 	if len(hits) == 0 {
-		return cc.answerf("No FAQ matches %s.", quoted(inv.args, 100)).
+		return cc.answerf("No FAQ matches %s.", wording.Quoted(inv.args, 100)).
 			withSteps(typedOnly(cc.formStep("Try other words", "faq", inv.number(), "WORDS")))
 	}
 
@@ -202,9 +203,9 @@ func (cc *commandContext) useFAQ(inv invocation, slug, action string) Response {
 	case action == "link" && link == "":
 		return cc.refusef(inv.publishMarker(), "this desk's FAQs have no public pages.")
 	case inv.number() == 0 && action == "link":
-		return cc.answerf("%s %s", inline(q.Question, 200), link)
+		return cc.answerf("%s %s", wording.Inline(q.Question, 200), link)
 	case inv.number() == 0 || action == "show":
-		return cc.previewFAQ(inv, q, wording.Truncate(text, maxAnswerLen))
+		return cc.previewFAQ(inv, q, text)
 	case action == "link":
 		return cc.publish(inv, wording.OneLine(q.Question)+" "+link)
 	}
@@ -237,7 +238,7 @@ func (cc *commandContext) previewFAQ(inv invocation, q *desk.FAQ, text string) R
 	if l := cc.listWithEntry(faqList, 1); l != nil {
 		position = 1 + slices.IndexFunc(l.entries, func(e listEntry) bool { return e.value == q.Slug })
 	}
-	text = wording.OneLine(q.Question) + "\n" + text
+	shown := wording.Truncate(text, maxAnswerLen)
 
 	send := cc.step(inv.publishLabel("it"), "faq", inv.number()).withArgs(fmt.Sprint(position))
 	switch {
@@ -246,7 +247,33 @@ func (cc *commandContext) previewFAQ(inv invocation, q *desk.FAQ, text string) R
 	case inv.number() == 0:
 		send = cc.exampleStep("Send it to a chat's patron", "faq", fmt.Sprint("CHAT ", position))
 	}
-	return cc.answerf("%s\n%s", previewNotice, text).withLeadingSteps(send)
+	if shown == text {
+		send = cc.proposeFAQ(send, inv.chat, q.Slug, text)
+	}
+	return cc.answerf("%s\n%s\n%s", previewNotice, wording.OneLine(q.Question), shown).asPreview().withLeadingSteps(send)
+}
+
+// proposeFAQ proposes step, which sends the FAQ whose whole text was shown, if the sender can write to the chat.
+func (cc *commandContext) proposeFAQ(step NextStep, number uint64, slug, text string) NextStep {
+	chat, _ := cc.chat(number)
+	if chat == nil || !isActiveParticipant(chat, cc.me()) {
+		return step
+	}
+
+	inv := cc.invocationOf("faq", number, "")
+	inv.items = []string{slug}
+	return cc.proposeStep(step, proposal{
+		label:  "Send it to " + stafftext.PatronInSentence(chat),
+		inv:    inv,
+		marker: notSent,
+		changed: func(cc *commandContext) string {
+			q := find(cc, func(r desk.Reader) (*desk.FAQ, error) { return r.FAQ(slug) })
+			if q == nil || faqAnswerText(q.Answer, cc.faqLink(slug)) != text {
+				return "the FAQ has changed since you read it."
+			}
+			return ""
+		},
+	})
 }
 
 // faqLink returns the URL of an FAQ's public page, or "" if it has none.

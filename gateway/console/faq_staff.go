@@ -3,10 +3,10 @@
 package console
 
 import (
-	"regexp"
 	"slices"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/gateway/format/markdown"
 	"refdesk/gateway/wording"
 )
@@ -14,9 +14,9 @@ import (
 const staffOnlyMark = "[Staff only] "
 
 // staffOnlyMarkRE matches staffOnlyMark, even if quoting has rewrapped it.
-var staffOnlyMarkRE = regexp.MustCompile(`\[Staff[\s>]+only\]`)
+var staffOnlyMarkRE = lazyregexp.New(`\[Staff[\s>]+only\]`)
 
-func quotesStaffFAQ(text string) bool { return staffOnlyMarkRE.MatchString(text) }
+func quotesStaffFAQ(text string) bool { return staffOnlyMarkRE().MatchString(text) }
 
 // quotesStaffText reports whether text quotes a note or a staff-only FAQ.
 func quotesStaffText(text string) bool { return quotesNote(text) || quotesStaffFAQ(text) }
@@ -32,9 +32,9 @@ func quotationReason(text string) string {
 // faqLabel returns a search hit's question for a list.
 func faqLabel(h desk.FAQHit) string {
 	if h.StaffOnly {
-		return staffOnlyMark + inline(h.Question.Text, 160)
+		return staffOnlyMark + wording.Inline(h.Question.Text, 160)
 	}
-	return inline(h.Question.Text, 160)
+	return wording.Inline(h.Question.Text, 160)
 }
 
 // withStaffFAQs adds the matching staff-only FAQs to the published hits. They come first only if
@@ -64,5 +64,5 @@ func (cc *commandContext) showStaffFAQ(inv invocation, q *desk.FAQ, action strin
 
 // staffFAQEntry returns the list entry for a suggested staff-only FAQ.
 func staffFAQEntry(p desk.SuggestedAnswer) listEntry {
-	return listEntry{label: staffOnlyMark + inline(p.Title, 120), value: p.Slug, command: "faq", args: "show"}
+	return listEntry{label: staffOnlyMark + wording.Inline(p.Title, 120), value: p.Slug, command: "faq", args: "show"}
 }

@@ -61,7 +61,7 @@ func (v formValues) checked(name string) bool {
 func (v formValues) chosen(name string) []string {
 	out := []string{}
 	for _, value := range v[name] {
-		for _, line := range splitLines(normalizeBody(value)) {
+		for _, line := range wording.SplitLines(normalizeBody(value)) {
 			line = strings.TrimSpace(line)
 			if line != "" && !slices.Contains(out, line) {
 				out = append(out, line)

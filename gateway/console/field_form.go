@@ -114,7 +114,7 @@ func saveFields(cc *commandContext, inv invocation) Response {
 		case len(value) > desk.MaxFieldValue:
 			return cc.refusef("Not saved", "the value of %s is too long.", f.Title())
 		case value != "" && len(f.Choices) > 0 && !slices.Contains(f.Choices, value):
-			return cc.refusef("Not saved", "%s no longer has the option %s.", f.Title(), quoted(value, 40))
+			return cc.refusef("Not saved", "%s no longer has the option %s.", f.Title(), wording.Quoted(value, 40))
 		}
 
 		changes[i].Value = value
@@ -125,5 +125,5 @@ func saveFields(cc *commandContext, inv invocation) Response {
 	if len(changes) == 0 {
 		return response.withText("No field was changed.")
 	}
-	return response.withText("Saved: %s", withFullStop(wording.List(labels)))
+	return response.withText("Saved: %s", wording.WithFullStop(wording.List(labels)))
 }

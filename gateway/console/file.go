@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/wording"
 )
 
@@ -28,21 +29,6 @@ type Files interface {
 // PageTTL is how many minutes an upload page is valid.
 const PageTTL = 10
 
-// ChatMessageText returns the text of a message, or the name and size of its file. A deleted file has
-// no name.
-func ChatMessageText(r desk.Reader, m *desk.ChatMessage) string {
-	if m.Kind != desk.FileMessage {
-		return m.Text
-	}
-	f, err := r.ChatMessageFile(m.Chat, m.Number)
-	if err != nil || f.Gone() {
-		return "File: no longer available"
-	}
-	return "File: " + fileLabel(f)
-}
-
-func fileLabel(f *desk.File) string { return inline(f.Name, 120) + " (" + wording.Size(f.Size) + ")" }
-
 // maxFiles limits the list of a chat's files.
 const maxFiles = 10
 
@@ -55,16 +41,16 @@ func (cc *commandContext) chatFiles(chat *desk.Chat) (out []string) {
 			out = append(out, "Without "+wording.Count(more, "earlier file")+":")
 		}
 		for _, f := range found[max(0, len(found)-maxFiles):] {
-			whose := "File from " + patronInSentence(chat)
+			whose := "File from " + stafftext.PatronInSentence(chat)
 			switch f.Owner {
 			case "":
 			case cc.me():
 				whose = "Your file"
 			default:
-				whose = "File from " + PublicNames(r)(f.Owner)
+				whose = "File from " + stafftext.PublicNames(r)(f.Owner)
 			}
 
-			line := whose + ": " + fileLabel(f)
+			line := whose + ": " + stafftext.FileLabel(f)
 			if cc.opts.Files != nil {
 				line += " " + cc.opts.Files.Address(f)
 			}
@@ -174,7 +160,7 @@ func showUploadPage(cc *commandContext, inv invocation) Response {
 	switch {
 	case isActiveParticipant(chat, cc.me()):
 		return cc.answerf("Send %s in chat %d a file, within %d min: %s",
-			patronInSentence(chat), inv.chat, PageTTL, cc.opts.Files.Page(cc.me(), inv.chat))
+			stafftext.PatronInSentence(chat), inv.chat, PageTTL, cc.opts.Files.Page(cc.me(), inv.chat))
 	case canClaim(chat, ""):
 		refused = &desk.Error{Code: desk.NotAllowed, Field: desk.FieldClaim, Chat: inv.chat}
 	case chat.State != desk.Claimed:
@@ -195,5 +181,5 @@ func FileRefusedText(r desk.Reader, err *desk.Error, me string, chat uint64, nam
 	}
 
 	text, next := att.explain(r, err, now)
-	return Response{Text: text + " Your file: " + quoted(name, 120), Next: next}.ForXMPP()
+	return Response{Text: text + " Your file: " + wording.Quoted(name, 120), Next: next}.asRefused(att.marker()).withMarker().ForXMPP()
 }

@@ -76,7 +76,7 @@ func (c *Console) Form(ctx context.Context, actor desk.Actor, conversation Conve
 		return Form{}, &desk.Error{Code: desk.NotFound, Field: desk.FieldCommand}
 	}
 
-	f := Form{Title: s.label(cmd), Instructions: cmp.Or(cmd.intro, wording.Capitalize(cmd.help)+".")}
+	f := Form{Title: s.label(cmd), Instructions: cmp.Or(cmd.intro, wording.Capitalize(s.asOffered(cmd).help)+".")}
 	if s.marksAnswered(cmd) {
 		f.Instructions = "Marks the chat as answered."
 	}

@@ -4,7 +4,6 @@ package console
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -12,6 +11,8 @@ import (
 	"unicode/utf8"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
+	"refdesk/gateway/wording"
 )
 
 // The guard keeps a command that lacks its "!" from reaching the patron. It always holds a line that
@@ -34,12 +35,12 @@ var (
 
 // guard holds text if one of its lines looks like a command without its "!".
 func (cc *commandContext) guard(text string) (p parsedInput, held bool) {
-	if stockAdvice.MatchString(strings.TrimSpace(text)) {
+	if stockAdvice().MatchString(strings.TrimSpace(text)) {
 		return parsedInput{}, false
 	}
 
 	names := sync.OnceValue(cc.argumentNames)
-	for i, line := range splitLines(text) {
+	for i, line := range wording.SplitLines(text) {
 		if cmd := cc.loneEverydayCommand(line); cmd != nil {
 			return parsedInput{kind: kindHeld, text: text, holdReason: holdMissingBang, word: cmd.name, weak: true}, true
 		}
@@ -84,7 +85,7 @@ const (
 // stockAdvice matches the referrals and opening times that are clearly for the patron, although they
 // begin like !ask or !n. It must match the whole message and allow no free text, because any opening,
 // even one with "your", can go on as a remark to a colleague.
-var stockAdvice = regexp.MustCompile(
+var stockAdvice = lazyregexp.New(
 	`^(Ask (?i:(for ` + adviceThing + ` )?` + advicePlace + `|` + adviceWho + `)|(?i:n\.b\.?[:,]? ` + adviceHours + `))[.!]?$`)
 
 func (g *grammar) isEverydayWord(word string) bool {
@@ -100,7 +101,7 @@ func (g *grammar) isUnguarded(word string) bool {
 // loneEverydayCommand returns the command whose everydayWord is all of line, if the sender could run
 // it here, and otherwise nil.
 func (cc *commandContext) loneEverydayCommand(line string) *command {
-	word := plainWord(strings.TrimLeft(strings.TrimFunc(line, isInvisible), bangTypos))
+	word := wording.PlainWord(strings.TrimLeft(strings.TrimFunc(line, wording.IsInvisible), bangTypos))
 	if !cc.grammar.isEverydayWord(word) || cc.atBot() {
 		return nil
 	}
@@ -115,9 +116,9 @@ func (cc *commandContext) loneEverydayCommand(line string) *command {
 // cutLeadingWord splits a line after its first run of letters, and drops the punctuation around that.
 // word is "" if the letters are part of something else, such as "N/A" or an email address.
 func cutLeadingWord(line string) (word, rest string) {
-	line = strings.Join(strings.FieldsFunc(line, isZeroWidth), "")
+	line = strings.Join(strings.FieldsFunc(line, wording.IsZeroWidth), "")
 	line = strings.TrimLeftFunc(line, func(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune("([*_", r) })
-	if first, more := cutWord(line); utf8.RuneCountInString(first) == 1 && strings.Contains(bangTypos, first) {
+	if first, more := wording.CutWord(line); utf8.RuneCountInString(first) == 1 && strings.Contains(bangTypos, first) {
 		line = more // "1 note …"
 	}
 
@@ -126,7 +127,7 @@ func cutLeadingWord(line string) (word, rest string) {
 		return "", ""
 	}
 
-	isSeparator := func(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune(":,;.!-", foldSigil(r)) }
+	isSeparator := func(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune(":,;.!-", wording.FoldSigil(r)) }
 	return strings.TrimSuffix(line, rest), strings.TrimFunc(rest, isSeparator)
 }
 
@@ -144,7 +145,7 @@ func (cc *commandContext) argumentNames() (names []string) {
 
 func (cc *commandContext) colleagueNames() (names []string) {
 	for _, p := range get(cc, desk.Reader.StaffList) {
-		firstName, _ := cutWord(p.Name)
+		firstName, _ := wording.CutWord(p.Name)
 		names = append(names, p.Account, p.PublicName, firstName)
 	}
 	return names
@@ -152,10 +153,10 @@ func (cc *commandContext) colleagueNames() (names []string) {
 
 // startsWithArgument reports whether the text after a command's name begins like an argument.
 func startsWithArgument(text string, names []string) bool {
-	first, more := cutWord(text)
-	if normalizeWord(first) == "to" { // "transfer to ben"
+	first, more := wording.CutWord(text)
+	if wording.NormalizeWord(first) == "to" { // "transfer to ben"
 		text = more
-		first, more = cutWord(more)
+		first, more = wording.CutWord(more)
 	}
 
 	_, isDuration := parseDuration(first)
@@ -170,7 +171,7 @@ func startsWithAny(text string, phrases []string) bool {
 		rest := text
 		for want := range strings.FieldsSeq(phrase) {
 			var got string
-			if got, rest = cutWord(rest); got == "" || !strings.EqualFold(plainWord(got), plainWord(want)) {
+			if got, rest = wording.CutWord(rest); got == "" || !strings.EqualFold(wording.PlainWord(got), wording.PlainWord(want)) {
 				return false
 			}
 		}
@@ -181,11 +182,6 @@ func startsWithAny(text string, phrases []string) bool {
 func isCapitalised(word string) bool {
 	first, _ := utf8.DecodeRuneInString(word)
 	return unicode.IsUpper(first)
-}
-
-// plainWord is like normalizeWord, but removes all surrounding punctuation.
-func plainWord(tok string) string {
-	return strings.TrimFunc(strings.ReplaceAll(normalizeWord(tok), "’", "'"), unicode.IsPunct)
 }
 
 // misspeltAs returns the command that word misspells, or nil. Many short words are one typo away from
@@ -201,7 +197,7 @@ func (g *grammar) misspeltAs(word string) *command {
 
 // findInlineCommand looks for a !command after the start of text, as in "Thanks! !note …".
 func (g *grammar) findInlineCommand(text string) (string, bool) {
-	text = strings.TrimLeft(strings.Map(foldSigil, text), "!")
+	text = strings.TrimLeft(strings.Map(wording.FoldSigil, text), "!")
 	for tok := range strings.FieldsSeq(text) {
 		tok = strings.TrimRight(tok, "!?")
 		i := strings.LastIndexByte(tok, '!')
@@ -212,7 +208,7 @@ func (g *grammar) findInlineCommand(text string) (string, bool) {
 		name, _, _ := strings.Cut(tok[i+1:], ":")
 		before, _ := utf8.DecodeLastRuneInString(tok[:i])
 		missingSpace := unicode.IsLetter(before) && isCapitalised(name) // "Hello!Who is the author?"
-		if word := normalizeWord(name); g.isCommandName(word) && !missingSpace {
+		if word := wording.NormalizeWord(name); g.isCommandName(word) && !missingSpace {
 			return word, true
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/wording"
 )
 
@@ -66,8 +67,8 @@ func TestSentenceCorpusCoversCommandNames(t *testing.T) {
 	g := newGrammar(commands)
 	covered := map[*command]bool{}
 	for _, sentence := range loadCorpus(t, "sentences") {
-		first, _ := cutWord(sentence)
-		if cmd := g.byName[normalizeWord(first)]; cmd != nil {
+		first, _ := wording.CutWord(sentence)
+		if cmd := g.byName[wording.NormalizeWord(first)]; cmd != nil {
 			covered[cmd] = true
 		}
 	}
@@ -95,7 +96,7 @@ func TestWithPatronName(t *testing.T) {
 		{"Ida", "> Which?\nThis", "Ida:\n> Which?\nThis"},
 		{"Ida", "/me waves", "* Ida waves"},
 	} {
-		if got := WithPatronName(&desk.Chat{Name: tc.name}, tc.text); got != tc.want {
+		if got := stafftext.WithPatronName(&desk.Chat{Name: tc.name}, tc.text); got != tc.want {
 			t.Errorf("%q, %q: got %q, want %q", tc.name, tc.text, got, tc.want)
 		}
 	}

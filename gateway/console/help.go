@@ -29,27 +29,9 @@ const (
 // pendingHelp explains the one ticket status that is typed by another name.
 const pendingHelp = `In a ticket, !set status=pending sets the status "Waiting for patron".`
 
-// pageURL returns the URL of a staff page, or "" if that is unknown.
-func (c *Console) pageURL(path string) string {
-	if c.opts.StaffURL == nil {
-		return ""
-	}
-	return strings.TrimSuffix(c.opts.StaffURL(), "/") + path
-}
-
-// pageLink ends a sentence with the URL of a staff page or, if that is unknown, a full stop.
-func (c *Console) pageLink(path string) string {
-	if url := c.pageURL(path); url != "" {
-		return ": " + url
-	}
-	return "."
-}
-
-func ticketPath(number uint64) string { return fmt.Sprint("/tickets/", number) }
-
 func showHelp(cc *commandContext, inv invocation) Response {
-	first, more := cutWord(inv.args)
-	word := strings.TrimLeft(normalizeWord(first), "!")
+	first, more := wording.CutWord(inv.args)
+	word := strings.TrimLeft(wording.NormalizeWord(first), "!")
 	cmd := cc.grammar.byName[word]
 
 	switch {
@@ -99,7 +81,7 @@ func (cc *commandContext) explainTopic(t topic) string {
 		if rooms := cc.in.Rooms(); len(rooms) > 0 {
 			text += "\nTo ask your colleagues, join a department's room:"
 			for _, room := range rooms {
-				text += "\n" + jidLink(room) + "?join"
+				text += "\n" + wording.JIDLink(room) + "?join"
 			}
 		}
 	case t == topicReplies && !cc.atBot():
@@ -143,7 +125,7 @@ func (cmd *command) helpAt(at Conversation) string {
 
 // shortUsage returns the command name and its first required argument, if any.
 func (cmd *command) shortUsage() string {
-	args, _ := cutWord(cmd.args)
+	args, _ := wording.CutWord(cmd.args)
 	args, _, _ = strings.Cut(args, "|")
 	if args == "" || strings.HasPrefix(args, "[") {
 		return "!" + cmd.name

@@ -2,13 +2,17 @@
 
 package console
 
-import "strings"
+import (
+	"strings"
+
+	"refdesk/gateway/wording"
+)
 
 // helpLine is a line of the overview. It is shown to those who may use the command that it starts with.
 type helpLine string
 
 func (l helpLine) commandName() string {
-	word, _ := cutWord(string(l))
+	word, _ := wording.CutWord(string(l))
 	return strings.Trim(word, "!,")
 }
 
@@ -42,14 +46,11 @@ var (
 		"!ticket – continue by email",
 		"!tag TAG – tag the chat",
 		"!close TAG – tag and close it",
-		"!undo – undo a tag or a close",
-		"!redact last – erase your last message",
 	}
 
 	ticketBasics = []helpLine{
 		"!reply – show your draft",
 		"!send – send your draft",
-		"!undo – unsend, or remove a line",
 		"!undo draft – discard your draft",
 		"!cc – choose the recipients",
 		"!note TEXT – only staff see it",
@@ -62,31 +63,38 @@ var (
 	}
 )
 
+// essentials returns the start of the overview: what typing does here, and the other things that a shift
+// needs. The staff pages have buttons in place of links and proposals.
+func (cc *commandContext) essentials(typing string) string {
+	lines := []string{typing}
+	if !cc.onPages {
+		lines = append(lines, "Tap a link to open a chat or page.", "!ok – take the step just proposed")
+	}
+	return strings.Join(append(lines, "!undo – undo your last action here", "! alone – what you can do now"), "\n")
+}
+
 // overview is the answer to !help without arguments.
 func (cc *commandContext) overview() Response {
-	const (
-		commandsFollow = " Commands start with an exclamation mark:"
-		more           = "\nMore: !help all, or !help COMMAND"
-	)
+	const more = "\nMore: !help all, or !help COMMAND"
 
 	s := cc.snapshot()
 	switch {
 	case s.place.Chat != 0:
-		return cc.answerf("What you type here goes to the patron.%s%s%s", commandsFollow, cc.usableHelpLines(s, chatBasics), more)
+		a := cc.answerf("%s%s%s", cc.essentials("Type to write to the patron."), cc.usableHelpLines(s, chatBasics), more)
+		return cc.withPage(a, s.place.Chat, 0)
 	case s.place.Ticket != 0:
-		a := cc.answerf("What you type here is a draft.%s%s\nTo attach a file, send it here.%s",
-			commandsFollow, cc.usableHelpLines(s, ticketBasics), more)
+		a := cc.answerf("%s%s\nTo attach a file, send it here.%s", cc.essentials("Type to write a draft."), cc.usableHelpLines(s, ticketBasics), more)
 		if s.ticket != nil && s.ticket.Parent != 0 {
 			a = a.withSteps(cc.formStep("Pass on their answer in a draft for the patron", "reply", s.ticket.Parent, "TEXT"))
 		}
-		return a.withLink("Add people or merge", cc.pageURL(ticketPath(s.place.Ticket)))
+		return a.withLink("Page, to add people or merge", cc.pageURL(ticketPath(s.place.Ticket)))
 	}
 
 	lines := cc.usableHelpLines(s, botBasics)
 	if lines == "" {
 		return cc.answerf("Your role can't answer chats. An admin can change it on the Staff page.")
 	}
-	return cc.answerf("To claim a chat, reply with its number.%s\n! alone – what you can do now%s", lines, more).
+	return cc.answerf("%s%s%s", cc.essentials("Type a chat's number to claim it, or words to find an answer."), lines, more).
 		withLink("Settings", cc.pageURL("/devices"))
 }
 

@@ -6,6 +6,10 @@ import (
 	"strings"
 	"testing"
 	"unicode/utf8"
+
+	"refdesk/cluster/desk"
+
+	"refdesk/gateway/stafftext"
 )
 
 // phoneLines counts the lines that a text takes at 38 characters, if it is wrapped between words.
@@ -33,7 +37,7 @@ func TestHelpIsShort(t *testing.T) {
 
 		"sally: !away": 6, "sally: !transcript": 6, "sally@1: !transcript": 6, "sally@t2: Hi; sally@t2: !clear": 6,
 	} {
-		if text := DeskPrefix + runScript(t, script).last.ForXMPP(); phoneLines(text) > limit {
+		if text := stafftext.DeskPrefix + runScript(t, script).last.ForXMPP(); phoneLines(text) > limit {
 			t.Errorf("%s: got %d lines, want at most %d:\n%s", script, phoneLines(text), limit, text)
 		}
 	}
@@ -51,4 +55,16 @@ func TestHelpAllFitsOneMessage(t *testing.T) {
 func TestHelpInTicketNamesItsCommands(t *testing.T) {
 	runScript(t, "wait 1s").assertTalk("sally@t2: !help",
 		"!reply", "!send", "!undo –", "!undo draft", "!note", "!forward", "https://staff.desk.example/tickets/2\n")
+}
+
+func TestHelpOffersRemovingEmailOnlyIfSupported(t *testing.T) {
+	for level, want := range map[uint64]bool{desk.Floor: false, desk.Level: true} {
+		for _, line := range []string{"sally@1: !help email", "sally@t2: !help patrons", "sally: !help all"} {
+			sr := newScriptRunnerAt(t, level)
+			sr.assertTalk(openChatAndTicket+line, "sets the patron's email address")
+			if got := sr.last.Text; strings.Contains(got, "if you type none") != want {
+				t.Errorf("level %d, %s: got %q, want the removal offered: %t", level, line, got, want)
+			}
+		}
+	}
 }

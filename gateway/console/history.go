@@ -9,12 +9,9 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/wording"
 )
-
-// HistoryCommand is the name of the command that repeats the last messages of a chat. Its answer is
-// only for the device that asked.
-const HistoryCommand = "history"
 
 // maxHistoryMessages is the maximum number of messages that !history shows.
 const maxHistoryMessages = 20
@@ -31,8 +28,8 @@ func showHistory(cc *commandContext, inv invocation) Response {
 	}
 
 	messages := read(cc, func(r desk.Reader) ([]*desk.ChatMessage, error) { return r.ChatMessages(chat.Number, 0, 0) })
-	department := get(cc, func(r desk.Reader) string { return departmentLabel(r, cc.me(), chat.Department) })
-	heading := fmt.Sprintf("Transcript of chat %s:", chatTitle(chat, department))
+	department := get(cc, func(r desk.Reader) string { return stafftext.DepartmentLabel(r, cc.me(), chat.Department) })
+	heading := fmt.Sprintf("Transcript of chat %s:", stafftext.ChatTitle(chat, department))
 	if chat.Number == cc.in.Conversation.Chat {
 		heading = "Earlier messages:"
 		messages = messages[max(0, len(messages)-maxHistoryMessages):]
@@ -42,20 +39,27 @@ func showHistory(cc *commandContext, inv invocation) Response {
 		_ = cc.RecordRead(cc.ctx, cc.in.Actor, desk.AuditChat, chat.Number) // reads work without a quorum
 	}
 
+	var shortened bool
 	transcript := get(cc, func(r desk.Reader) []string {
-		fit, omitted := tailThatFits(len(messages), func(i int) string {
+		fit, omitted := stafftext.TailThatFits(len(messages), func(i int) string {
 			m := messages[i]
-			return cc.agePrefix(m) + speaker(chat, m, PublicNames(r)) + ": " + indented(ChatMessageText(r, m))
+			return cc.agePrefix(m) + stafftext.Speaker(chat, m, stafftext.PublicNames(r)) + ": " + wording.Indented(stafftext.ChatMessageText(r, m))
 		})
 
 		cc.dropRepeatedAges(fit, messages[omitted:])
-		if omitted > 0 {
+		shortened = omitted > 0
+		if shortened {
 			return slices.Insert(fit, 0, fmt.Sprintf("(See the staff pages for %s.)", wording.Count(omitted, "earlier message")))
 		}
 		return fit
 	})
 
-	return cc.answerf("%s", strings.Join(slices.Insert(transcript, 0, heading), "\n"))
+	a := cc.answerf("%s", strings.Join(slices.Insert(transcript, 0, heading), "\n"))
+	a = a.withSteps(cc.followUpSteps(chat)...)
+	if shortened {
+		return cc.withPage(a, chat.Number, 0)
+	}
+	return a
 }
 
 func (cc *commandContext) agePrefix(m *desk.ChatMessage) string {

@@ -25,6 +25,7 @@ type Input struct {
 	Key          desk.IdempotencyKey // the stanza's idempotency key, passed to the resulting desk command
 	Conversation Conversation
 	Slot         uint64 // chat slot in which it was typed, or 0; the slot's chat overrides Conversation
+	Device       string // the XMPP resource, which tells apart devices that share a session
 	ID           string // stanza ID
 	Resend       string // see desk.PostChatMessage.Resend
 	Body         string // without reply fallbacks (XEP-0461, XEP-0428): the front end has removed them
@@ -66,6 +67,9 @@ func (in Input) ackedSeq(chat uint64) uint64 {
 // Response is the console's response to the sender. XMPP front ends render it with Written, and the
 // web UI with ForWeb and Buttons.
 type Response struct {
+	Outcome Outcome
+	Marker  string // of a refusal, such as "Not sent"; the console moves it into Text before it returns
+
 	Posted  bool        // the body was sent to the patron
 	Note    bool        // the body became a note
 	Held    bool        // the text is held back; !send sends it
@@ -79,6 +83,7 @@ type Response struct {
 	Chat    uint64      // the chat concerned, 0 = none
 	Ticket  uint64      // the ticket concerned, 0 = none
 	Open    uint64      // the ticket that the sender wants to open, 0 = none
+	Listed  uint64      // a ticket whose window the answer links to: it joins the roster, but does not open
 	Refused *desk.Error // the desk's refusal, if any; Text explains it
 	Failed  bool        // the submitted form had no effect; Text explains why
 	Field   string      // Var of the invalid form field, if known

@@ -14,6 +14,7 @@ func TestBareUndoTakesTheOffer(t *testing.T) {
 	const restored = "Chat 3 is back under Missed chats"
 	assertLastAnswers(t, "", map[string]string{
 		dismissed + "sally: !undo":                          restored,
+		dismissed + "sally@1: !who; sally: !undo":           restored,
 		dismissed + "Mia says 1: Hello?; sally: undo":       restored,
 		"sally: !record phone renewals; sally: !undo":       "No longer counted",
 		"sally@t2: Upstairs.; sally: !send 2; sally: !undo": "back in your draft",
@@ -24,9 +25,9 @@ func TestBareUndoTakesTheOffer(t *testing.T) {
 func TestBareUndoAtTheBotNeedsNoOffer(t *testing.T) {
 	assertLastAnswers(t, "sally@1: Upstairs.; ", map[string]string{
 		"sally: !close 1 renewals; sally: !undo": "Chat 1 is open again",
-		"sally: !tag 1 renewals; sally: !undo":   "The last tags were removed",
+		"sally: !tag 1 renewals; sally: !undo":   "no longer tagged renewals",
 		"sally: !release 1; sally: !undo":        "Chat 1 is yours again",
-		"sally: !close 2; sally: !undo":          "Reopen the ticket: !reopen 2",
+		"sally: !close 2; sally: !undo":          "Your !close is undone. Ticket 2 is new again.",
 
 		"sally: !close 1 renewals; sally@t2: Hi; sally: !undo": "Not undone",
 	})
@@ -44,7 +45,6 @@ func TestBareUndoAsksWhenInDoubt(t *testing.T) {
 	const sent = "sally@t2: Upstairs.; sally: !send 2; "
 	for _, script := range []string{
 		dismissed + "sally@1: Hello.",
-		dismissed + "sally@1: !who",
 		dismissed + "sally: !queue",
 		dismissed + "wait 11m",
 		dismissed + "sally: !undo",
@@ -73,7 +73,39 @@ func TestUndoSendKeepsItsMeaning(t *testing.T) {
 func (sr *scriptRunner) assertUndoAsks(after string) {
 	sr.t.Helper()
 	sr.assertTalk("sally: !undo")
-	if a := sr.last; !IsRefusal(a.Text) || a.Reply.Seq != 0 {
+	if a := sr.last; !hasMarker(a.Text) || a.Reply.Seq != 0 {
 		sr.t.Errorf("after %s: got %q, want nothing undone", after, a.ForXMPP())
 	}
+}
+
+func TestUndoGoesBackOnline(t *testing.T) {
+	assertLastAnswers(t, "", map[string]string{
+		"sally: !off; sally: !undo; sally: !status":                          "You are online",
+		"sally@1: !off 15m; sally@1: !undo; sally: !status":                  "You are online",
+		"sally: !on 1h; wait 20m; sally: !off; sally: !undo; sally: !status": "online for 40 min",
+		"sally: !off; sally: !off; sally: !undo; sally: !status":             "You are offline",
+	})
+}
+
+func TestIrreversibleActionOffersARepair(t *testing.T) {
+	assertLastAnswers(t, "", map[string]string{
+		"sally@1: !email mia@example.org; sally@1: !undo": "Correct it: !email EMAIL",
+		"sally@1: !name Mai; sally@1: !undo":              "Correct it: !name NAME",
+	})
+}
+
+func TestOKInADraftOffersSend(t *testing.T) {
+	assertLastAnswer(t, "sally@t2: Upstairs.; sally@t2: !ok", "Send your draft to the patron: !send")
+}
+
+func TestUndoAfterForward(t *testing.T) {
+	const forward = "sally@t2: For Kim.; sally@t2: !forward it@uni.example Can you check?; "
+	assertLastAnswers(t, forward, map[string]string{
+		"sally@t2: !undo":                       "Your draft in forward 3 was discarded.\n    | It was: \"Can you check?\"",
+		"sally@t2: !undo; sally@t2: !reply":     "For Kim.",
+		"sally@t2: !undo; sally@t2: !undo":      "already undone",
+		"sally@t3: By Friday.; sally@t2: !undo": "forward 3 has changed since",
+		"sally@t2: !ok":                         "Unsend it: !undo",
+		"sally@t2: !ok; sally@t2: !undo":        "Your email was cancelled",
+	})
 }

@@ -6,7 +6,9 @@ import (
 	"fmt"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/ops/chatstate"
 	"refdesk/gateway/ops/ticketops"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/wording"
 )
 
@@ -63,7 +65,7 @@ func correctPartner(cc *commandContext, inv invocation) Response {
 
 	name := cc.publicName(chat.Owner)
 	text := fmt.Sprintf("Thank you for answering chat %d for %s. One correction: %s",
-		chat.Number, departmentName(d, chat.Department), right)
+		chat.Number, stafftext.DepartmentName(d, chat.Department), right)
 	if tooLong := tooLongReason(text); tooLong != "" {
 		return cc.refusef(notSent, "%s.", tooLong)
 	}
@@ -89,7 +91,7 @@ func moveTicket(cc *commandContext, inv invocation) Response {
 	}
 
 	library := get(cc, func(r desk.Reader) string { return r.LibraryName(m.dept.ID) })
-	if normalizeWord(m.rest) != "yes" {
+	if wording.NormalizeWord(m.rest) != "yes" {
 		return cc.answerf("Ticket %d would belong to %s. The staff of %s would see the patron's name and email address, every message, note and file, "+
 			"and the chat that it came from. Your library would no longer see it. If you only want their help, assign it.", inv.ticket, library, m.dept.Name).
 			withSteps(cc.step("Move it", "move", inv.ticket).withArgs("#" + m.dept.ID + " yes"))
@@ -109,7 +111,7 @@ func (s *snapshot) readTenantScopes(r desk.Reader) {
 		s.tenantScopes[s.ticket.Department] = r.TenantScope(s.ticket.Department)
 	}
 
-	for _, chat := range s.filterChats(isOwner) {
+	for _, chat := range s.filterChats(chatstate.IsOwner) {
 		s.tenantScopes[chat.Department] = r.TenantScope(chat.Department)
 	}
 }

@@ -17,20 +17,18 @@ import (
 // profileCommand shows a library's profile, which briefs the staff who answer its patrons. It exists
 // only on desks shared by several libraries.
 var profileCommand = command{
-	name:        "profile",
-	node:        "card",
-	topic:       topicPatrons,
-	args:        "[confirm]",
-	label:       "Library profile",
-	help:        "shows the profile of the patron's library: hours, fees and contacts",
-	longHelp:    "Send the bot !profile 42 for the profile of that chat's library, or just !profile for your own. Leads can confirm that the profile is up to date: !profile confirm.",
-	minRole:     desk.RoleTrainee,
-	scope:       scopeEither,
-	number:      anyNumber,
-	menuRank:    28,
-	botMenuRank: 9,
-	run:         showProfile,
-	ticket:      ticketCommand{run: showProfile},
+	name:     "profile",
+	node:     "card",
+	topic:    topicPatrons,
+	args:     "[confirm]",
+	label:    "Library profile",
+	help:     "shows the profile of the patron's library: hours, fees and contacts",
+	longHelp: "Send the bot !profile 42 for the profile of that chat's library, or just !profile for your own. Leads can confirm that the profile is up to date: !profile confirm.",
+	minRole:  desk.RoleTrainee,
+	scope:    scopeEither,
+	number:   anyNumber,
+	run:      showProfile,
+	ticket:   ticketCommand{run: showProfile},
 }
 
 func showProfile(cc *commandContext, inv invocation) Response {
@@ -58,7 +56,8 @@ func showProfile(cc *commandContext, inv invocation) Response {
 		return cc.refusef(notDone, "you don't belong to a library with a profile.").
 			withSteps(cc.exampleStep("See a chat's library profile", "profile", "NUMBER"))
 	case word == "confirm" && len(all) > 1:
-		return cc.refusef("Not confirmed", "you work for several libraries. Please use the Libraries page.")
+		return cc.refusef("Not confirmed", "you work for several libraries. Please use the Libraries page.").
+			withLink("Libraries", cc.pageURL("/libraries"))
 	case word == "confirm":
 		return cc.do(inv, &desk.ConfirmLibraryProfile{Library: all[0].ID}, "Not confirmed").
 			withText("The profile of %s is confirmed as up to date.", all[0].Name)

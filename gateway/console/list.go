@@ -46,6 +46,7 @@ type listEntry struct {
 	openOnly bool   // open the ticket without claiming it, as a bare number does
 	unlisted bool   // it has a number, but is not shown
 
+	outcome   Outcome          // of the answer in text
 	confirmed redaction.Choice // what picking it confirms
 }
 
@@ -65,6 +66,7 @@ type numberedList struct {
 	omitted bool     // it counts towards desk.Draft.Omitted
 	prose   bool     // it merely begins like a command, as "Note that …" does
 	asked   bool     // !send has already asked about it
+	forward uint64   // the unsent forward that it may be meant for, or 0
 
 	unknownWord bool // it counts towards Console.unknownWords
 }

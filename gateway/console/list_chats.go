@@ -36,7 +36,7 @@ type chatRow struct {
 func (s *snapshot) rowOf(chat *desk.Chat, details ...string) chatRow {
 	return chatRow{
 		entry:      listEntry{target: chat.Number},
-		name:       cmp.Or(inlineName(chat.Name), "Guest"),
+		name:       cmp.Or(wording.InlineName(chat.Name), "Guest"),
 		department: chat.Department,
 		danger:     s.inDanger(chat),
 		details:    details,
@@ -50,7 +50,7 @@ func (row chatRow) text(department string, limit int) string {
 		warning = danger.Label
 	}
 
-	text := joinFields(append([]string{row.name, warning, department}, row.details...)...)
+	text := wording.JoinFields(append([]string{row.name, warning, department}, row.details...)...)
 	if row.question != "" {
 		text += ": " + quotedStart(row.question, limit)
 	}

@@ -73,5 +73,5 @@ func (cc *commandContext) answerYesOrNo() (a Response, handled bool) {
 	case cc.in.Conversation.Chat == 0 || StartsCommand(cc.in.Body):
 		return cc.refusef(cc.textMarker(), "%s", why), true
 	}
-	return cc.withUnsent(cc.hold(cc.in.Body, holdUnknownCommand, refusal(notSent, why)), cc.in.Body, "Send it to the patron"), true
+	return cc.withUnsent(cc.hold(cc.in.Body, holdUnknownCommand, why), cc.in.Body, "Send it to the patron"), true
 }

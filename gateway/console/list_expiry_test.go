@@ -76,7 +76,7 @@ func TestRecoveryFromMistakes(t *testing.T) {
 		{"sally@t2: Hello; sally@t2: !assign ben", "unsent draft does not go with the ticket"},
 		{"sally@t2: Hello; sally: off", "unsent draft in ticket 2"},
 		{"sally@t2: Hello; sally: handover ben", "unsent draft in ticket 2"},
-		{"sally@1: Hello; sally@1: !undo", "for good: !redact last"},
+		{"sally@1: Hello; wait 61s; sally@1: !undo", "for good: !redact last"},
 		{missed + "sally: dismiss 3 spam", "!undo 3"},
 		{missed + "sally: lookup 3 okafor; sally: lookup 3 1 write; sally: undo 3", "Your email was cancelled"},
 		{forward + "sally: assign 2 3 ben", "Ticket 3 was not assigned: this is a forward"},

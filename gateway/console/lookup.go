@@ -12,6 +12,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/gateway/ops/ticketops"
 	"refdesk/gateway/ops/triage"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/wording"
 )
 
@@ -28,16 +29,16 @@ func lookUpPatron(cc *commandContext, inv invocation) Response {
 	words := strings.Fields(inv.args)
 	first := ""
 	if len(words) > 0 {
-		first = normalizeWord(words[0])
+		first = wording.NormalizeWord(words[0])
 	}
 
 	n, isNumber := parseNumber(first)
 	switch {
-	case first == "wrong" && len(words) >= 2 && normalizeWord(words[1]) == "person":
+	case first == "wrong" && len(words) >= 2 && wording.NormalizeWord(words[1]) == "person":
 		return cc.markWrongPerson(inv, strings.Join(words[2:], " "))
 	case cc.opts.Directory == nil:
 		return cc.refusef(notDone, "this desk has no patron directory.")
-	case isNumber && len(words) >= 2 && normalizeWord(words[1]) == "write":
+	case isNumber && len(words) >= 2 && wording.NormalizeWord(words[1]) == "write":
 		return cc.writeToPatron(inv, n, strings.Join(words[2:], " "))
 	case cc.atBot() && inv.number() != 0 && len(words) == 1 && first == "write":
 		// In "lookup 2 write", the number is a list entry and not a chat.
@@ -70,7 +71,7 @@ func lookUpPatron(cc *commandContext, inv invocation) Response {
 	case problem != "":
 		return cc.refusef(notDone, "%s", asClause(problem))
 	case len(found) == 0:
-		return cc.answerf("Nobody in the patron directory matches %s.", quoted(text, 100))
+		return cc.answerf("Nobody in the patron directory matches %s.", wording.Quoted(text, 100))
 	}
 
 	return cc.listPatrons(inv, chat, found, total)
@@ -152,7 +153,7 @@ func (cc *commandContext) listPatrons(inv invocation, chat *desk.Chat, found []d
 
 	// Saving an address would email these messages, and picking must send nothing.
 	undelivered := chat != nil && len(chat.Attached) == 0 &&
-		get(cc, func(r desk.Reader) bool { return hasUndeliveredReply(r, chat) })
+		get(cc, func(r desk.Reader) bool { return stafftext.HasUndeliveredReply(r, chat) })
 
 	for _, p := range found {
 		e := listEntry{label: patronRecordLine(p), value: p.Email, args: wording.OneLine(p.FullName())}
@@ -166,6 +167,7 @@ func (cc *commandContext) listPatrons(inv invocation, chat *desk.Chat, found []d
 		case hasEmail:
 		case missed:
 			e.text = cc.followUpPreview(inv, chat, e, len(l.entries)+1)
+			e.outcome = OutcomePreviewed
 		case undelivered:
 			save := cc.step("Save the address, and email your undelivered messages to it", "email", inv.number())
 			e.text = cc.answerf("%s", e.label).withSteps(save.withArgs(p.Email)).ForXMPP()
@@ -215,17 +217,17 @@ func (cc *commandContext) listPatrons(inv invocation, chat *desk.Chat, found []d
 // followUpPreview shows the email that asks the person in entry n of a list whether a missed chat was theirs.
 func (cc *commandContext) followUpPreview(inv invocation, chat *desk.Chat, e listEntry, n int) string {
 	email := cc.followUp(chat)
-	write := cc.step("Send it to "+inline(e.value, 254), "lookup", inv.number()).withArgs(fmt.Sprint(n, " write"))
+	write := cc.step("Send it to "+wording.Inline(e.value, 254), "lookup", inv.number()).withArgs(fmt.Sprint(n, " write"))
 	own := write.withArgs("TEXT")
 	own.Label = "Send them your own text instead"
 
-	a := cc.answerf("%s To %s:\n%s", previewNotice, e.label, strings.Join(splitLines(email.Text), "\n"))
+	a := cc.answerf("%s To %s:\n%s", previewNotice, e.label, strings.Join(wording.SplitLines(email.Text), "\n"))
 	return a.withSteps(write, own).ForXMPP()
 }
 
 // patronRecordLine formats a directory record on one line.
 func patronRecordLine(p desk.Patron) string {
-	return joinFields(inlineName(p.FullName()), inlineName(p.Group), inline(p.Email, 80), inline(p.Phone, 80), inline(p.ID, 80))
+	return wording.JoinFields(wording.InlineName(p.FullName()), wording.InlineName(p.Group), wording.Inline(p.Email, 80), wording.Inline(p.Phone, 80), wording.Inline(p.ID, 80))
 }
 
 // listedAddress resolves "email 2" to the email address of the second lookup result, provided that
@@ -290,7 +292,7 @@ func (cc *commandContext) writeToPatron(inv invocation, n int, text string) Resp
 			e.args, ticket)
 		return response.withSteps(cc.step("Cancel the email within a minute", "undo", ticket))
 	case refused != nil && (refused.Code == desk.Exists || (refused.Field == desk.FieldMissed && waitsInTicket)):
-		response.Text = refusal(notSent, fmt.Sprintf("the patron in chat %d has left an email address.", inv.chat))
+		response = response.withText("the patron in chat %d has left an email address.", inv.chat).asRefused(notSent)
 		response.Next = []NextStep{cc.step("Reply by email", "ticket", inv.chat)}
 	}
 

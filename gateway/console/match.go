@@ -5,6 +5,9 @@ package console
 import (
 	"slices"
 	"strings"
+	"unicode"
+
+	"refdesk/gateway/wording"
 )
 
 // foldName normalises a name for comparison: lower case, single spaces.
@@ -33,7 +36,7 @@ func matchOne(word string, names []string) (name string, candidates []string) {
 type tagMatch struct {
 	tags       []string
 	unknown    string   // the first word that isn't a tag
-	candidates []string // the tags that start with unknown, if it is ambiguous
+	candidates []string // the tags that start with unknown or contain it, if it is ambiguous
 }
 
 func (f tagMatch) ok() bool { return f.unknown == "" }
@@ -47,7 +50,7 @@ func splitTags(text string, tags []string, entry func(n int) (string, bool), for
 	var f tagMatch
 	names := slices.Concat(tags, former)
 	if len(text) > maxTagsText {
-		f.unknown, _ = cutWord(text)
+		f.unknown, _ = wording.CutWord(text)
 		return f
 	}
 	if t, _ := matchOne(text, names); t != "" && foldName(t) == foldName(text) { // a tag may contain a comma
@@ -56,8 +59,9 @@ func splitTags(text string, tags []string, entry func(n int) (string, bool), for
 
 	for part := range strings.SplitSeq(text, ",") {
 		words := strings.Fields(part)
+		alone := len(words) == 1
 		for len(words) > 0 && f.ok() {
-			n := f.consume(words, tags, names, entry)
+			n := f.consume(words, alone, tags, names, entry)
 			words = words[n:]
 		}
 	}
@@ -65,8 +69,9 @@ func splitTags(text string, tags []string, entry func(n int) (string, bool), for
 }
 
 // consume parses the longest matching tag at the start of words and returns the number of words
-// used. names match only as a whole, and tags also if they are abbreviated.
-func (f *tagMatch) consume(words, tags, names []string, entry func(int) (string, bool)) int {
+// used. names match only as a whole, and tags also by their start. A word that stands alone also
+// matches inside a tag. Others do not, or the "and" between two tags could name a third.
+func (f *tagMatch) consume(words []string, alone bool, tags, names []string, entry func(int) (string, bool)) int {
 	for n := len(words); n > 0; n-- {
 		whole := strings.Join(words[:n], " ")
 		if i := slices.IndexFunc(names, func(t string) bool { return foldName(t) == foldName(whole) }); i >= 0 {
@@ -89,9 +94,34 @@ func (f *tagMatch) consume(words, tags, names []string, entry func(int) (string,
 		}
 	}
 
-	f.unknown = words[0]
 	_, f.candidates = matchOne(words[0], tags)
+	if len(f.candidates) == 0 && alone {
+		f.candidates = tagsWithWord(words[0], tags)
+	}
+	if len(f.candidates) == 1 {
+		f.add(f.candidates[0])
+		f.candidates = nil
+		return 1
+	}
+
+	f.unknown = words[0]
 	return len(words)
+}
+
+// tagsWithWord returns the tags that contain word as a whole word. A number matches none, because it may
+// be meant for a list that has expired.
+func tagsWithWord(word string, tags []string) (found []string) {
+	if _, isNumber := parseNumber(word); isNumber {
+		return nil
+	}
+
+	isSeparator := func(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune("-_/,:&()", r) }
+	for _, tag := range tags {
+		if slices.Contains(strings.FieldsFunc(foldName(tag), isSeparator), foldName(word)) {
+			found = append(found, tag)
+		}
+	}
+	return found
 }
 
 func (f *tagMatch) add(t string) {
@@ -104,7 +134,7 @@ func (f *tagMatch) add(t string) {
 func splitFreeTags(text string, entry func(int) (string, bool)) tagMatch {
 	var f tagMatch
 	if len(text) > maxTagsText {
-		f.unknown, _ = cutWord(text)
+		f.unknown, _ = wording.CutWord(text)
 		return f
 	}
 

@@ -45,6 +45,24 @@ func TestSplitTags(t *testing.T) {
 	}
 }
 
+func TestSplitTagsByOneWord(t *testing.T) {
+	tags := []string{"opening hours", "study rooms", "group rooms", "e-books", "floor 2", "loans", "Interlibrary Loans", "card and account"}
+	for text, want := range map[string]tagMatch{
+		"hours":          {tags: []string{"opening hours"}},
+		"loans and open": {tags: []string{"loans"}, unknown: "and"},
+		"HOURS, books":   {tags: []string{"opening hours", "e-books"}},
+		"loans":          {tags: []string{"loans"}},
+		"loan":           {tags: []string{"loans"}},
+		"rooms":          {unknown: "rooms", candidates: []string{"study rooms", "group rooms"}},
+		"ours":           {unknown: "ours"},
+		"2":              {unknown: "2"},
+	} {
+		if got := splitTags(text, tags, nil); !cmp.Equal(got, want, cmp.AllowUnexported(tagMatch{})) {
+			t.Errorf("splitTags(%q) = %+v, want %+v", text, got, want)
+		}
+	}
+}
+
 func TestMatchRecipient(t *testing.T) {
 	staff := []*desk.Staff{
 		{Account: "ben", Name: "Ben Okoro", PublicName: "Ben"},

@@ -17,11 +17,15 @@ const menuSize = 5
 // maxLikelyPick is the largest N for which "!N" is more likely a position in a list than a conversation.
 const maxLikelyPick = 30
 
-// menu answers a bare "!" with the commands that are possible now, the likeliest first.
+// menu answers a bare "!" with the few steps that fit now, the likeliest first.
 func (cc *commandContext) menu() Response {
 	s := cc.snapshot()
 	l := &numberedList{kind: menuList, target: cc.in.Conversation.number()}
 	for _, cmd := range cc.grammar.byRank(cc.atBot()) {
+		if cmd.fitsNow != nil && !cmd.fitsNow(cc, s) {
+			continue
+		}
+
 		for _, e := range s.menuEntries(cmd) {
 			if len(l.entries) < menuSize || cmd.alwaysInMenu {
 				l.entries = append(l.entries, e)
@@ -32,7 +36,7 @@ func (cc *commandContext) menu() Response {
 	if len(l.entries) == 0 {
 		return cc.answerf("There is nothing to do here right now.").withSteps(cc.step("Get help", "help", 0))
 	}
-	return cc.withList(l, cc.answerf("What you can do now:"))
+	return cc.withList(l, cc.answerf("What you can do now:")).withSteps(cc.helpStep())
 }
 
 // byRank lists the commands of a menu in order.
@@ -55,24 +59,53 @@ func (g *grammar) byRank(bot bool) []*command {
 	return out
 }
 
-// menuEntries returns the entries that cmd contributes to the "!" menu.
+// menuEntries returns the entries that cmd contributes to the "!" menu. Their labels have no syntax: an
+// entry that needs typed arguments shows it once it is picked.
 func (s *snapshot) menuEntries(cmd *command) []listEntry {
 	bot := s.place.isBot()
-	help := cmd.helpAt(s.place)
+	label := s.label(cmd)
+	if s.place.Ticket != 0 {
+		label = cmp.Or(cmd.ticket.menuLabel, label)
+	}
+
 	switch {
-	case s.role < cmd.minRole, (!bot || cmd.alwaysInMenu) && cmd.scope != scopeDesk && !s.offers(cmd):
+	case s.role < cmd.minRole, !bot && !s.offers(cmd):
 		return nil
 	case cmd.sendsHeld && s.place.Chat != 0: // opening the menu displaces the held text
 		return nil
 	case bot && cmd.botEntries != nil:
 		return cmd.botEntries(s, cmd)
-	case cmd.needsTypedArgs() || cmd.publishes:
-		word := cmd.usage(bot)
-		return []listEntry{{label: word + " – " + help, text: fmt.Sprintf("Type %s: it %s.", word, help)}}
+	case cmd.needsTypedArgs() || (cmd.publishes && !cmd.listsAlone):
+		return []listEntry{{label: label, text: fmt.Sprintf("Type %s: it %s.", cmd.usage(bot), s.asOffered(cmd).helpAt(s.place))}}
 	}
 
-	return []listEntry{{label: "!" + cmd.name + " – " + help, command: cmd.name}}
+	return []listEntry{{label: label, command: cmd.name}}
 }
+
+// owesAnswer reports whether the patron of the current chat is waiting for a reply.
+func owesAnswer(cc *commandContext, s *snapshot) bool {
+	if s.chat == nil || s.chat.State != desk.Claimed {
+		return s.chat != nil && s.chat.State == desk.Waiting
+	}
+	return !s.chat.Answered || get(cc, func(r desk.Reader) bool { return r.Waiter(s.chat).Since != 0 })
+}
+
+// mayBeFinished reports whether closing is a likely next step. A patron's last message is often only thanks.
+func mayBeFinished(_ *commandContext, s *snapshot) bool {
+	return s.chat == nil || s.chat.State != desk.Claimed || s.chat.Answered || s.chat.Left()
+}
+
+func hasDraft(cc *commandContext, s *snapshot) bool {
+	return s.ticket != nil && get(cc, func(r desk.Reader) bool {
+		d, err := r.Draft(s.ticket.Number)
+		return err == nil && d.HasReply()
+	})
+}
+
+func inChatWindow(_ *commandContext, s *snapshot) bool    { return s.chat != nil }
+func hasWaitingChats(_ *commandContext, s *snapshot) bool { return len(s.filterChats(isWaiting)) > 0 }
+
+func isOffline(_ *commandContext, s *snapshot) bool { return s.status[s.me].Duty == desk.DutyOff }
 
 // pick handles "!N" by running entry N of the current list. It never sends text to the patron; that
 // requires typing the command.
@@ -90,7 +123,7 @@ func (cc *commandContext) pick(p parsedInput) Response {
 			return cc.refusef(notAdded, "to pick from a list, reply !%d and nothing else.", p.number)
 		}
 
-		why := refusal(notSent, fmt.Sprintf("to pick from a list, reply !%d and nothing else.", p.number))
+		why := fmt.Sprintf("to pick from a list, reply !%d and nothing else.", p.number)
 		return cc.withUnsent(cc.hold(p.text, holdUnknownCommand, why), p.text, sendAnyway)
 	}
 
@@ -108,7 +141,7 @@ func (cc *commandContext) pick(p parsedInput) Response {
 	}
 	if cc.atBot() && (l == nil || !l.has(p.number)) { // "!1153" may mean that chat or ticket
 		chat, _ := cc.chat(uint64(p.number))
-		likely := p.number > maxLikelyPick || (l == nil && chat != nil && canDecline(chat, cc.me()))
+		likely := p.number > maxLikelyPick || (l == nil && chat != nil && (canDecline(chat, cc.me()) || isMissed(chat)))
 		if a, ok := cc.withConversation(cc.answerf(""), uint64(p.number)); ok && likely {
 			return a
 		}
@@ -162,7 +195,9 @@ func (cc *commandContext) runEntry(l *numberedList, e listEntry, items []string)
 	case l.kind == missedList:
 		return cc.showMissed(e.target)
 	default:
-		return cc.answerf("%s", e.text)
+		a := cc.answerf("%s", e.text)
+		a.Outcome = e.outcome
+		return a
 	}
 
 	cmd := cc.grammar.byName[e.command]

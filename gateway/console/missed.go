@@ -4,10 +4,12 @@ package console
 
 import (
 	"fmt"
-	"slices"
+	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/ops/chatstate"
 	"refdesk/gateway/ops/triage"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/wording"
 )
 
@@ -43,18 +45,40 @@ func (cc *commandContext) missedChats() []triage.Missed {
 
 // showMissed answers the choice of a chat in the missed list. It claims nothing.
 func (cc *commandContext) showMissed(number uint64) Response {
-	found := cc.missedChats()
-	i := slices.IndexFunc(found, func(m triage.Missed) bool { return m.Chat != nil && m.Chat.Number == number })
-	if i < 0 {
-		return cc.showConversation(number)
+	if chat, _ := cc.chat(number); chat != nil && chat.State == desk.Claimed && chat.Unreachable() {
+		return cc.withMissed(cc.answerf(""), cc.missedEntry(chat))
 	}
+	return cc.showConversation(number)
+}
 
+// isMissed reports whether a chat is under Missed chats, and neither claimed nor back in the queue.
+func isMissed(chat *desk.Chat) bool {
+	return chat.List() == desk.Missed && chat.State != desk.Claimed && chat.State != desk.Waiting
+}
+
+// followUpSteps returns the steps of a missed chat that the sender may claim, and otherwise nil. The staff
+// pages have their own buttons for them.
+func (cc *commandContext) followUpSteps(chat *desk.Chat) []NextStep {
+	if chat == nil || !isMissed(chat) || cc.onPages || !cc.worksIn("claim", chat) {
+		return nil
+	}
+	return cc.missedSteps(cc.missedEntry(chat))
+}
+
+func (cc *commandContext) missedEntry(chat *desk.Chat) triage.Missed {
+	return get(cc, func(r desk.Reader) triage.Missed { return triage.MissedChat(r, chat) })
+}
+
+// withMissed adds a missed chat, its question and its steps to a.
+func (cc *commandContext) withMissed(a Response, m triage.Missed) Response {
 	s := cc.snapshot()
 	text := get(cc, func(r desk.Reader) string {
-		row := s.missedRow(r, found[i])
-		return row.text(departmentLabel(r, s.me, row.department), maxShownQuestion)
+		row := s.missedRow(r, m)
+		return row.text(stafftext.DepartmentLabel(r, s.me, row.department), maxShownQuestion)
 	})
-	return cc.answerf("Missed chat %d, %s", number, text).withSteps(cc.missedSteps(found[i])...)
+
+	a.Text = strings.TrimSpace(fmt.Sprintf("%s Missed chat %d, %s", a.Text, m.Number, text))
+	return a.withSteps(cc.missedSteps(m)...)
 }
 
 // missedRow returns an entry of the missed list.
@@ -87,7 +111,7 @@ func (s *snapshot) missedRow(r desk.Reader, m triage.Missed) chatRow {
 	if m.Contact && len(typed) > 0 {
 		row.details = append(row.details, "also mentioned "+wording.List(typed))
 	}
-	if hasPendingTicket(r, m.Number) {
+	if chatstate.HasPendingTicket(r, m.Number) {
 		row.details = append(row.details, "was promised a ticket")
 	}
 	return row
@@ -107,7 +131,7 @@ func (s *snapshot) missedTicketRow(m triage.Missed) chatRow {
 
 	return chatRow{
 		entry:      listEntry{command: "claim", target: m.Ticket.Number, openOnly: true},
-		name:       inlineName(ticketPatronName(m.Ticket)),
+		name:       wording.InlineName(stafftext.TicketPatronName(m.Ticket)),
 		department: m.Ticket.Department,
 		danger:     m.Danger,
 		details:    details,
@@ -137,9 +161,9 @@ func (cc *commandContext) missedSteps(m triage.Missed) (steps []NextStep) {
 		steps = append(steps, cc.step(create, "ticket", m.Number))
 		steps = append(steps, cc.typedEmailSteps(m.Number)...)
 	case len(typed) > 0:
-		steps = append(steps, cc.step(create, "ticket", m.Number).withArgs(typed[0]))
+		steps = append(steps, cc.proposeTicket(cc.step(create, "ticket", m.Number).withArgs(typed[0]), m.Number))
 	case m.Name != "" && cc.CanLookUp(cc.ctx, cc.in.Actor):
-		steps = append(steps, cc.step("Look up "+patronInSentence(m.Chat), "lookup", m.Number))
+		steps = append(steps, cc.step("Look up "+stafftext.PatronInSentence(m.Chat), "lookup", m.Number))
 	default:
 		steps = append(steps, cc.formStep(create, "ticket", m.Number, "EMAIL"))
 	}
@@ -148,4 +172,29 @@ func (cc *commandContext) missedSteps(m triage.Missed) (steps []NextStep) {
 		return steps
 	}
 	return append(steps, cc.step("Reply in the chat", "claim", m.Number), cc.formStep("Dismiss it", "dismiss", m.Number, "REASON"))
+}
+
+// proposeTicket proposes step, which creates a ticket from a chat, if the chat has a proposableEmail.
+func (cc *commandContext) proposeTicket(step NextStep, chat uint64) NextStep {
+	address := cc.proposableEmail(chat)
+	shown, _ := cc.chat(chat)
+	if address == "" || shown == nil {
+		return step
+	}
+
+	label := fmt.Sprintf("Create a ticket for %s from chat %d", wording.Inline(address, 254), chat)
+	if cc.messagesAwaitEmail(chat) {
+		label += ", and email the unseen replies there"
+	}
+
+	return cc.proposeStep(step, proposal{
+		label: label,
+		inv:   cc.invocationOf("ticket", chat, address),
+		changed: func(cc *commandContext) string {
+			if now, _ := cc.chat(chat); now == nil || now.List() != shown.List() || now.Owner != shown.Owner || cc.proposableEmail(chat) != address {
+				return fmt.Sprintf("chat %d has changed since you saw it.", chat)
+			}
+			return ""
+		},
+	})
 }

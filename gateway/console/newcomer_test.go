@@ -11,6 +11,7 @@ import (
 	"github.com/cockroachdb/datadriven"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lib/lru"
 )
 
 var (
@@ -81,19 +82,22 @@ func (sr *scriptRunner) assertWorkingSteps(line, account string, at Conversation
 	}
 }
 
-// forkConsole returns a console with a copy of the desk and of the current lists.
+// forkConsole returns a console with a copy of the desk and of the current lists and proposals.
 func (sr *scriptRunner) forkConsole() *Console {
 	s, _ := sr.s.clone(sr.t)
 	c := New(s, s.Now, sr.c.opts)
-	for _, key := range sr.c.lists.Keys() {
-		l, _ := sr.c.lists.Peek(key)
-		c.lists.Add(key, l)
-	}
-	for _, key := range sr.c.chatLists.Keys() {
-		lists, _ := sr.c.chatLists.Peek(key)
-		c.chatLists.Add(key, lists)
-	}
+	copyCache(c.lists, sr.c.lists)
+	copyCache(c.chatLists, sr.c.chatLists)
+	copyCache(c.windows, sr.c.windows)
+	copyCache(c.lastTypedIn, sr.c.lastTypedIn)
 	return c
+}
+
+func copyCache[K comparable, V any](to, from lru.Cache[K, V]) {
+	for _, key := range from.Keys() {
+		value, _ := from.Peek(key)
+		to.Add(key, value)
+	}
 }
 
 func TestUnfinishedWorkIsNamed(t *testing.T) {
@@ -104,7 +108,7 @@ func TestUnfinishedWorkIsNamed(t *testing.T) {
 		"sally@t2: Hello.; " + closed: "Discard the draft: !undo draft",
 		"sally@t2: Hello.; sally@t2: !send; " + closed:    "Discard the draft: !undo draft",
 		"sally@t2: Upstairs.; sally@t2: !snooze tomorrow": "You have an unsent draft.",
-		"sally@t2: !close; sally@t2: !undo":               "Reopen the ticket: !reopen",
+		"sally@t2: !close; wait 11m; sally@t2: !undo":     "Reopen the ticket: !reopen",
 
 		"sally@1: Upstairs.; Mia leaves 1":                         "finished: !close TAG\n",
 		"sally@1: Upstairs.; sally@1: !tag renewals; Mia leaves 1": "finished: !close\n",

@@ -4,35 +4,32 @@ package console
 
 import (
 	"fmt"
-	"regexp"
-	"slices"
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/gateway/ops/ticketops"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/wording"
 )
 
-// noteMarker precedes the text of every note shown in an XMPP client.
-const noteMarker = "only staff see it: "
-
-// quotedNoteReason explains why text containing noteMarker is not sent to the patron.
+// quotedNoteReason explains why text containing stafftext.NoteMarker is not sent to the patron.
 const quotedNoteReason = "your text quotes a note that only staff see."
 
 // quotedIntroNoteRE matches a quoted note in the format that Intro uses (see speaker).
-var quotedIntroNoteRE = regexp.MustCompile(`(?m)^\s*>[>\s]*Note \(.+\): `)
+var quotedIntroNoteRE = lazyregexp.New(`(?m)^\s*>[>\s]*Note \(.+\): `)
 
 // quotesNote reports whether text quotes an internal note, even if quoting has rewrapped the
 // marker.
 func quotesNote(text string) bool {
-	words := strings.FieldsFunc(strings.ToLower(text), func(r rune) bool { return r == '>' || isInvisible(r) })
-	return strings.Contains(strings.Join(words, " ")+" ", noteMarker) || quotedIntroNoteRE.MatchString(text)
+	words := strings.FieldsFunc(strings.ToLower(text), func(r rune) bool { return r == '>' || wording.IsInvisible(r) })
+	return strings.Contains(strings.Join(words, " ")+" ", stafftext.NoteMarker) || quotedIntroNoteRE().MatchString(text)
 }
 
 // writeNote adds an internal note. A refused note is not held, because !send would show it to the
 // patron.
 func writeNote(cc *commandContext, inv invocation) Response {
-	text := strings.TrimRightFunc(inv.args, isInvisible)
+	text := strings.TrimRightFunc(inv.args, wording.IsInvisible)
 	if text == "" {
 		return cc.refusef("Not saved", "the note is empty.%s", cc.plainTextWarning(inv)).
 			withSteps(cc.formStep("Write it", "note", inv.number(), "TEXT"))
@@ -42,6 +39,7 @@ func writeNote(cc *commandContext, inv invocation) Response {
 	}
 
 	response, warning := cc.saveNote(inv, text, cc.in.Resend, "Not saved")
+	cc.rememberSent(response.Reply, true)
 	if warning != "" {
 		return response.withText("Note saved. %s", warning)
 	}
@@ -52,7 +50,7 @@ func writeNote(cc *commandContext, inv invocation) Response {
 	}
 
 	response.Note = true
-	response.Text = fmt.Sprintf("Note%s, %s%s", on, noteMarker, text)
+	response.Text = fmt.Sprintf("Note%s, %s%s", on, stafftext.NoteMarker, text)
 	return response
 }
 
@@ -86,84 +84,4 @@ func (a Response) withWarning(warning string) Response {
 		a.Text += " " + warning
 	}
 	return a
-}
-
-// askColleagues sends a question to online colleagues. In a chat or ticket it first saves the
-// question as a note, under the stanza's idempotency key. The messages use derived keys, so that a
-// retry duplicates none of them.
-func askColleagues(cc *commandContext, inv invocation) Response {
-	question := wording.OneLine(inv.args)
-	if question == "" {
-		return cc.refusef(notSent, "the question is missing.%s", cc.plainTextWarning(inv)).
-			withSteps(cc.formStep("Ask your colleagues", "ask", inv.number(), "QUESTION"))
-	}
-
-	text, to := cc.composeQuestion(inv, question)
-	if tooLong := tooLongReason(text); tooLong != "" {
-		return cc.refusef(notSent, "%s.", tooLong)
-	}
-	if len(to) == 0 {
-		return cc.refusef(notSent, "none of your colleagues is available.")
-	}
-
-	response := inv.newAnswer(desk.Result{})
-	warning := ""
-	if inv.number() != 0 {
-		response, warning = cc.saveNote(inv, "Asked colleagues: "+question, "", notSent)
-	}
-
-	var asked []string
-	for _, p := range to {
-		key := cc.deriveKey("ask", p.Account)
-		message := &desk.SendDirectMessage{To: p.Account, ID: questionID(inv.chat, key), Body: text}
-		if _, refused := cc.propose(message, key); refused == nil {
-			asked = append(asked, wording.OneLine(p.PublicName))
-		}
-	}
-
-	has := "has"
-	if len(asked) > 1 {
-		has = "have"
-	}
-	return response.withText("%s %s your question.", wording.List(asked), has).withWarning(warning)
-}
-
-// questionID returns the message ID for a question to a colleague. It encodes the chat number.
-func questionID(chat uint64, key desk.IdempotencyKey) string {
-	if chat == 0 || key.ID == "" {
-		return ""
-	}
-	return desk.QuestionID(chat, key.ID)
-}
-
-// composeQuestion returns the text and recipients of a question: the online colleagues who serve
-// the target's department or, without a target, share a department with the sender.
-func (cc *commandContext) composeQuestion(inv invocation, question string) (text string, to []*desk.Staff) {
-	s := cc.snapshot()
-	text = question
-	var departments []string
-	if chat, d := cc.chat(inv.chat); chat != nil && d != nil {
-		departments = d.AnsweringDepartments()
-		text = fmt.Sprintf("About %s: %s (Your next message to me becomes a note in that chat.)", chatHeading(chat, d), question)
-	}
-	if ticket, d := cc.ticket(inv.ticket); ticket != nil && d != nil {
-		departments = d.AnsweringDepartments()
-		text = fmt.Sprintf("About %s with %s, %s: %s", ticketOrForward(ticket), ticketPatronField(ticket), quoted(ticket.Subject, 60), question)
-	}
-
-	for _, p := range s.staff {
-		if p.Account == cc.me() && departments == nil {
-			departments = p.Departments
-		}
-	}
-
-	for _, p := range s.staff {
-		serves := slices.ContainsFunc(p.Departments, func(id string) bool { return slices.Contains(departments, id) })
-		status := s.status[p.Account]
-		available := status.Availability != desk.Unavailable && !status.Busy
-		if p.Account != cc.me() && available && serves {
-			to = append(to, p)
-		}
-	}
-	return text, to
 }

@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/stafftext"
+	"refdesk/gateway/wording"
 )
 
 // This file decides which commands the menus, forms, help and suggested steps offer. The desk has the
@@ -67,8 +69,10 @@ func (s *snapshot) canInOwnDepartment(action desk.Action) bool {
 	return desk.Can(who, action, desk.AccessObject{Departments: own})
 }
 
-// hiddenInHelp is like cmd.hidden, but false for !history, which is only kept out of menus and forms.
-func (cmd *command) hiddenInHelp() bool { return cmd.hidden && cmd.name != HistoryCommand }
+// hiddenInHelp is like cmd.hidden, but false for !history and !ok, which are only kept out of menus and forms.
+func (cmd *command) hiddenInHelp() bool {
+	return cmd.hidden && cmd.name != stafftext.HistoryCommand && cmd.name != okCommand
+}
 
 // inHelp reports whether help lists cmd. Unlike a menu, it includes commands that will apply later.
 func (s *snapshot) inHelp(cmd *command) bool {
@@ -83,14 +87,17 @@ func (s *snapshot) inHelp(cmd *command) bool {
 
 // asOffered returns cmd as help describes it to the sender.
 func (s *snapshot) asOffered(cmd *command) *command {
-	if cmd.name != "ticket" || s.canInOwnDepartment(desk.OpenTickets) {
+	limited := *cmd
+	switch {
+	case cmd.name == "ticket" && !s.canInOwnDepartment(desk.OpenTickets):
+		limited.args = "[EMAIL] [SUBJECT]"
+		limited.longHelp = "For example, !ticket renewing from abroad. The patron is asked for an email address if they " +
+			"haven't given one. Your colleagues in the chat's department answer the ticket."
+	case cmd.name == "email" && !s.canRemoveEmail:
+		limited.help = "sets the patron's email address"
+	default:
 		return cmd
 	}
-
-	limited := *cmd
-	limited.args = "[EMAIL] [SUBJECT]"
-	limited.longHelp = "For example, !ticket renewing from abroad. The patron is asked for an email address if they " +
-		"haven't given one. Your colleagues in the chat's department answer the ticket."
 	return &limited
 }
 
@@ -102,7 +109,7 @@ func (cc *commandContext) permittedSteps(steps []NextStep) []NextStep {
 
 	sender := find(cc, func(r desk.Reader) (*desk.Staff, error) { return r.StaffMember(cc.me()) })
 	return slices.DeleteFunc(steps, func(step NextStep) bool {
-		word, _ := cutWord(step.Command)
+		word, _ := wording.CutWord(step.Command)
 		cmd := cc.grammar.lookup(strings.TrimPrefix(word, "!"))
 		return sender != nil && cmd != nil && sender.Role < cmd.minRole
 	})

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/wording"
 )
 
 // newRoleDesk returns a desk with the account "kim" in a role. Chat 1 is a colleague's, 2 is waiting and
@@ -79,7 +80,7 @@ func TestPermittedCommandsAreOffered(t *testing.T) {
 		for chat := uint64(1); chat <= 6; chat++ {
 			menu := c.Commands(t.Context(), staff("kim"), Conversation{Chat: chat})
 			for _, body := range typed {
-				name, _ := cutWord(body)
+				name, _ := wording.CutWord(body)
 				_, fresh := s.clone(t)
 				a := handle(t, fresh, Input{Actor: staff("kim"), Conversation: Conversation{Chat: chat}, Body: "!" + body})
 

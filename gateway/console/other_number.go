@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/wording"
 )
 
 // At the bot, a number after a command is its target. In a chat or ticket, most commands read it as text,
@@ -23,8 +24,8 @@ const recentlyClosed = time.Hour
 // otherConversation returns the current chat or ticket, other than inv's, whose number starts inv's
 // arguments. Its number is 0 if there is none.
 func (cc *commandContext) otherConversation(inv invocation) (other invocation) {
-	first, _ := cutWord(inv.args)
-	n, isNumber := parseNumber(strings.Trim(normalizeWord(first), "#:,"))
+	first, _ := wording.CutWord(inv.args)
+	n, isNumber := parseNumber(strings.Trim(wording.NormalizeWord(first), "#:,"))
 	if !isNumber || cc.atBot() || inv.number() != cc.in.Conversation.number() || uint64(n) == inv.number() {
 		return other
 	}
@@ -65,7 +66,7 @@ func (cc *commandContext) expectsNumber(inv invocation, n uint64) bool {
 		return true
 	}
 
-	if _, rest := cutWord(inv.args); inv.cmd.publishes && (rest == "" || isFAQAction(normalizeWord(rest))) {
+	if _, rest := wording.CutWord(inv.args); inv.cmd.publishes && (rest == "" || isFAQAction(wording.NormalizeWord(rest))) {
 		return true
 	}
 

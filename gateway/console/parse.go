@@ -5,6 +5,8 @@ package console
 import (
 	"slices"
 	"strings"
+
+	"refdesk/gateway/wording"
 )
 
 // inputKind classifies a message body.
@@ -39,6 +41,7 @@ const (
 	holdQuotedNote     = "note"    // it quotes a note
 	holdNoteReply      = "reply"   // it replies to a note
 	holdStaleReply     = "stale"   // it replies to the previous chat in a slot
+	holdForward        = "forward" // it may be meant for a forward that was just drafted
 	holdPasted         = "paste"   // a line of a pasted text that looks like a command
 )
 
@@ -106,7 +109,7 @@ func (g *grammar) parse(body string, bot, reply bool) parsedInput {
 
 // classify parses a body according to how its lines begin.
 func (g *grammar) classify(body string, bot, reply bool) parsedInput {
-	trimmed := strings.TrimLeftFunc(body, isInvisible)
+	trimmed := strings.TrimLeftFunc(body, wording.IsInvisible)
 	if trimmed == "" {
 		return parsedInput{kind: kindEmpty}
 	}
@@ -126,9 +129,9 @@ func (g *grammar) classify(body string, bot, reply bool) parsedInput {
 
 // parseBang parses what follows a "!".
 func (g *grammar) parseBang(body, after string, bot bool) parsedInput {
-	if rest, ok := cutSigil(strings.TrimLeftFunc(after, isZeroWidth), '!'); ok && !bot { // !!text sends "!text"
+	if rest, ok := cutSigil(strings.TrimLeftFunc(after, wording.IsZeroWidth), '!'); ok && !bot { // !!text sends "!text"
 		p := parsedInput{kind: kindText, text: "!" + rest}
-		onlyBangs := strings.TrimFunc(rest, func(r rune) bool { return foldSigil(r) == '!' || isInvisible(r) }) == ""
+		onlyBangs := strings.TrimFunc(rest, func(r rune) bool { return wording.FoldSigil(r) == '!' || wording.IsInvisible(r) }) == ""
 		if onlyBangs { // "!!!" is not an escape
 			p.text = body
 		}
@@ -141,12 +144,12 @@ func (g *grammar) parseBang(body, after string, bot bool) parsedInput {
 		return p
 	}
 
-	if strings.TrimFunc(after, isInvisible) == "" {
+	if strings.TrimFunc(after, wording.IsInvisible) == "" {
 		return parsedInput{kind: kindMenu}
 	}
 
-	tok, rest := cutWord(strings.TrimLeftFunc(after, isZeroWidth))
-	word := normalizeWord(tok)
+	tok, rest := wording.CutWord(strings.TrimLeftFunc(after, wording.IsZeroWidth))
+	word := wording.NormalizeWord(tok)
 	if n, ok := parseNumber(word); ok {
 		return parsedInput{kind: kindPick, number: n, args: rest, text: body}
 	}
@@ -155,13 +158,13 @@ func (g *grammar) parseBang(body, after string, bot bool) parsedInput {
 	}
 
 	if tok == "" { // "! note"
-		next, _ := cutWord(rest)
-		word = normalizeWord(next)
+		next, _ := wording.CutWord(rest)
+		word = wording.NormalizeWord(next)
 		if g.isCommandName(word) && !bot {
 			return parsedInput{kind: kindHeld, text: body, holdReason: holdMissingBang, word: word}
 		}
 		if cmd := g.byName[word]; bot && cmd != nil {
-			_, rest = cutWord(rest)
+			_, rest = wording.CutWord(rest)
 			return parsedInput{kind: kindCommand, cmd: cmd, args: rest}
 		}
 	}
@@ -171,9 +174,9 @@ func (g *grammar) parseBang(body, after string, bot bool) parsedInput {
 
 // parseAtBot parses a body at the bot, where commands need no "!" and a number names a chat.
 func (g *grammar) parseAtBot(trimmed string) parsedInput {
-	tok, rest := cutWord(trimmed)
-	word := normalizeWord(tok)
-	if cmd := g.byName[word]; cmd != nil {
+	tok, rest := wording.CutWord(trimmed)
+	word := wording.NormalizeWord(tok)
+	if cmd := g.byName[word]; cmd != nil && !cmd.needsBang {
 		return parsedInput{kind: kindCommand, cmd: cmd, args: rest, word: word}
 	}
 
@@ -182,12 +185,12 @@ func (g *grammar) parseAtBot(trimmed string) parsedInput {
 		return parsedInput{kind: kindText, word: word}
 	}
 
-	next, more := cutWord(rest)
-	cmd := g.byName[strings.TrimLeft(normalizeWord(next), "!")]
+	next, more := wording.CutWord(rest)
+	cmd := g.byName[strings.TrimLeft(wording.NormalizeWord(next), "!")]
 	switch {
 	case rest == "":
 		return parsedInput{kind: kindCommand, cmd: g.byName["claim"], chat: uint64(n), bareNumber: true}
-	case cmd != nil:
+	case cmd != nil && (!cmd.needsBang || StartsCommand(next)):
 		return parsedInput{kind: kindCommand, cmd: cmd, args: more, chat: uint64(n)}
 	}
 
@@ -204,8 +207,8 @@ func (g *grammar) parsePlain(body, trimmed string, reply bool) parsedInput {
 		return g.parseSlash(body, after)
 	}
 
-	tok, rest := cutWord(trimmed)
-	word := normalizeWord(tok)
+	tok, rest := wording.CutWord(trimmed)
+	word := wording.NormalizeWord(tok)
 	if n, ok := parseNumber(word); ok && rest == "" {
 		return parsedInput{kind: kindAmbiguous, text: body, number: n}
 	}
@@ -224,10 +227,10 @@ func (g *grammar) parsePlain(body, trimmed string, reply bool) parsedInput {
 // anything of the sender's own is held.
 func parseQuote(body, trimmed, after string, reply bool) parsedInput {
 	p := parsedInput{kind: kindHeld, text: body, holdReason: holdQuote, word: ">"}
-	all := splitLines(trimmed)
+	all := wording.SplitLines(trimmed)
 	if note, twice := cutSigil(after, '>'); twice {
 		_, thrice := cutSigil(note, '>')
-		note = strings.TrimFunc(note, isInvisible)
+		note = strings.TrimFunc(note, wording.IsInvisible)
 		if len(all) == 1 && !reply && !thrice && note != "" {
 			return parsedInput{kind: kindNote, args: note, word: ">>"}
 		}
@@ -235,7 +238,7 @@ func parseQuote(body, trimmed, after string, reply bool) parsedInput {
 	}
 
 	onlyQuotes := !slices.ContainsFunc(all, func(l string) bool {
-		l = strings.TrimLeftFunc(l, isInvisible)
+		l = strings.TrimLeftFunc(l, wording.IsInvisible)
 		_, quoted := cutSigil(l, '>')
 		return l != "" && !quoted
 	})
@@ -249,11 +252,11 @@ func parseQuote(body, trimmed, after string, reply bool) parsedInput {
 // parseSlash parses a body that starts with "/": "/me" and paths are text, any other word was meant as a
 // command for the client.
 func (g *grammar) parseSlash(body, after string) parsedInput {
-	tok, rest := cutWord(after)
-	word := normalizeWord(tok)
+	tok, rest := wording.CutWord(after)
+	word := wording.NormalizeWord(tok)
 	if tok == "" {
-		next, _ := cutWord(rest)
-		word = normalizeWord(next)
+		next, _ := wording.CutWord(rest)
+		word = wording.NormalizeWord(next)
 		if !g.known(word) {
 			return parsedInput{kind: kindText, text: body}
 		}
@@ -269,8 +272,8 @@ func (g *grammar) parseSlash(body, after string) parsedInput {
 // command unless the first line is a quotation.
 func (g *grammar) findLaterCommand(text string) (string, bool) {
 	quoting := false
-	for i, l := range splitLines(text) {
-		l = strings.TrimLeftFunc(l, isInvisible)
+	for i, l := range wording.SplitLines(text) {
+		l = strings.TrimLeftFunc(l, wording.IsInvisible)
 		after, quoted := cutSigil(l, '>')
 		if i == 0 {
 			quoting = quoted
@@ -288,13 +291,13 @@ func (g *grammar) findLaterCommand(text string) (string, bool) {
 			if !bang {
 				rest, bang = cutSigil(l, '1')
 			}
-			if bang && strings.TrimLeftFunc(rest, isInvisible) != rest {
+			if bang && strings.TrimLeftFunc(rest, wording.IsInvisible) != rest {
 				continue // "1 note" is an item of a list
 			}
 		}
 
-		tok, _ := cutWord(strings.TrimLeftFunc(rest, isInvisible))
-		if word := normalizeWord(tok); bang && (isCommand(word) || isCommand(strings.Trim(word, "!"))) {
+		tok, _ := wording.CutWord(strings.TrimLeftFunc(rest, wording.IsInvisible))
+		if word := wording.NormalizeWord(tok); bang && (isCommand(word) || isCommand(strings.Trim(word, "!"))) {
 			return strings.Trim(word, "!"), true
 		}
 	}

@@ -9,6 +9,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
+	"refdesk/gateway/wording"
 )
 
 func TestParse(t *testing.T) {
@@ -81,11 +82,11 @@ func TestParse(t *testing.T) {
 
 // startsWithBang reports whether body starts with a single "!". Such a body is never plain text.
 func startsWithBang(body string) bool {
-	after, ok := strings.CutPrefix(strings.TrimLeftFunc(body, isInvisible), "!")
+	after, ok := strings.CutPrefix(strings.TrimLeftFunc(body, wording.IsInvisible), "!")
 	if !ok {
 		return false
 	}
-	next := strings.TrimLeftFunc(after, isZeroWidth)
+	next := strings.TrimLeftFunc(after, wording.IsZeroWidth)
 	_, twice := cutSigil(next, '!')
 	return !twice
 }
@@ -117,7 +118,7 @@ func FuzzParse(f *testing.F) {
 		if startsWithBang(body) && (p.kind == kindText || p.kind == kindAmbiguous) {
 			t.Errorf("%q became text", body)
 		}
-		if p.kind == kindText && p.text != body && "!"+p.text != strings.TrimLeftFunc(body, isInvisible) && !strings.HasPrefix(p.text, "!") {
+		if p.kind == kindText && p.text != body && "!"+p.text != strings.TrimLeftFunc(body, wording.IsInvisible) && !strings.HasPrefix(p.text, "!") {
 			t.Errorf("%q became %q", body, p.text)
 		}
 		if p.kind == kindHeld && p.holdReason == "" {

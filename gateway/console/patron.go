@@ -10,12 +10,13 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/locale"
 	"refdesk/gateway/ops/ticketops"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/wording"
 )
 
 func promiseWait(cc *commandContext, inv invocation) Response {
 	n, ok := parseMinutes(inv.args)
-	if first, rest := cutWord(inv.args); !ok && first == fmt.Sprint(inv.chat) { // the bot's syntax, typed in the chat
+	if first, rest := wording.CutWord(inv.args); !ok && first == fmt.Sprint(inv.chat) { // the bot's syntax, typed in the chat
 		n, ok = parseMinutes(rest)
 	}
 
@@ -33,7 +34,7 @@ func promiseWait(cc *commandContext, inv invocation) Response {
 
 	notice := locale.Get(locale.Match(chat.Locale)).Pages.Count("wait.promised", "minutes", int(n))
 	response := cc.do(inv, &desk.PromiseWait{Chat: inv.chat, Minutes: n, Text: notice}, notSent)
-	response.Text = fmt.Sprintf("%s was asked to wait %d min. You'll be reminded.", cmp.Or(inlineName(StripDeskPrefix(chat.Name)), "The patron"), n)
+	response.Text = fmt.Sprintf("%s was asked to wait %d min. You'll be reminded.", cmp.Or(wording.InlineName(stafftext.StripDeskPrefix(chat.Name)), "The patron"), n)
 	if chat.State == desk.Waiting {
 		response.Text += " Until then, the chat won't ring for anyone else."
 		return response.withSteps(cc.step("Claim it", "claim", inv.chat))
@@ -54,12 +55,12 @@ func setName(cc *commandContext, inv invocation) Response {
 func setEmail(cc *commandContext, inv invocation) Response {
 	address := cc.listedAddress(inv, strings.TrimPrefix(wording.OneLine(inv.args), "mailto:"))
 	address = strings.TrimRight(address, ".") // copied from the end of a sentence
-	if word := normalizeWord(address); word == "none" || word == "remove" {
+	if word := wording.NormalizeWord(address); word == "none" || word == "remove" {
 		return cc.removeEmail(inv)
 	}
 	if address == "" {
 		return cc.refusef(notChanged, "the patron's email address is missing.").
-			withSteps(cc.typedEmailSteps(inv.chat)...).
+			withSteps(cc.proposeTypedEmail(inv.chat)...).
 			withSteps(cc.formStep("Add it", "email", inv.number(), "EMAIL"))
 	}
 	return cc.setContact(inv, "", address)
@@ -88,12 +89,14 @@ func (cc *commandContext) setContact(inv invocation, name, address string) Respo
 
 	response.Text = "The email address is now " + address + " (not verified)." + addressTypoNotice(address)
 	if ticket != nil && ticket.Email != "" && !desk.SameAddress(ticket.Email, address) {
-		response.Text += " Replies to the patron now go there, instead of to " + inline(ticket.Email, 254) + "."
+		response.Text += " Replies to the patron now go there, instead of to " + wording.Inline(ticket.Email, 254) + "."
 	}
 	if response.Reply.Value == desk.ResultMailCancelled {
 		response.Text += " " + wording.MailCancelled
+		response = cc.withPage(response, inv.chat, cmp.Or(inv.ticket, response.Reply.Ticket))
 	} else if ticket != nil && cc.hasFailedReply(ticket) {
 		response.Text += " An earlier reply was not delivered. You can resend it on the ticket’s page."
+		response = cc.withPage(response, 0, ticket.Number)
 	}
 	if ticket := response.Reply.Ticket; ticket != 0 && inv.chat != 0 {
 		response.Text += fmt.Sprintf(" Chat %d is ticket %d.%s", inv.chat, ticket, cc.ticketAddressHint(ticket))
@@ -101,7 +104,7 @@ func (cc *commandContext) setContact(inv invocation, name, address string) Respo
 		response = cc.withRedirectNotice(response, inv.chat, address, before)
 	}
 	if cc.withholdsUnseen(inv.chat) {
-		response.Text += " " + unseenNotEmailed
+		response.Text += " " + stafftext.UnseenNotEmailed
 		if len(response.Next) == 0 {
 			response = response.withSteps(cc.formStep("Answer by email", "mail", inv.chat, "TEXT"))
 		}
@@ -111,8 +114,6 @@ func (cc *commandContext) setContact(inv invocation, name, address string) Respo
 	}
 	return response
 }
-
-const unseenNotEmailed = "Your earlier messages that the patron has not seen are not emailed there."
 
 // withholdsUnseen reports whether a chat has unseen messages that are not emailed.
 func (cc *commandContext) withholdsUnseen(number uint64) bool {

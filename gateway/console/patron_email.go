@@ -2,7 +2,11 @@
 
 package console
 
-import "refdesk/cluster/desk"
+import (
+	"refdesk/cluster/desk"
+	"refdesk/gateway/ops/chatstate"
+	"refdesk/gateway/wording"
+)
 
 // TypedEmailHint tells the staff in a chat how to use the email addresses that its patron has typed. It
 // returns "" if there are none.
@@ -15,8 +19,8 @@ func TypedEmailHint(r desk.Reader, chat *desk.Chat) string {
 	text := "The patron typed an email address, which is not saved yet."
 	label := "Use it"
 	if current := r.ReplyAddress(chat).Email; current != "" {
-		text = "The patron typed another email address, which may not be their own. Replies go to " + inline(current, 254) + "."
-	} else if hasPendingTicket(r, chat.Number) {
+		text = "The patron typed another email address, which may not be their own. Replies go to " + wording.Inline(current, 254) + "."
+	} else if chatstate.HasPendingTicket(r, chat.Number) {
 		label = "Create the promised ticket with it"
 	}
 
@@ -48,11 +52,5 @@ func (cc *commandContext) missingEmailSteps(number uint64) []NextStep {
 	return cc.typedEmailSteps(number)
 }
 
-// hasPendingTicket reports whether a chat's promised ticket still lacks an email address.
-func hasPendingTicket(r desk.Reader, chat uint64) bool {
-	_, err := r.PendingTicket(chat)
-	return err == nil
-}
-
-// pendingTicketWarning is shown before and after closing a chat for which hasPendingTicket holds.
+// pendingTicketWarning is shown before and after closing a chat for which chatstate.HasPendingTicket holds.
 const pendingTicketWarning = "The promised ticket doesn't exist yet, because it has no email address."

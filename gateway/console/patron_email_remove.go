@@ -88,7 +88,7 @@ func (cc *commandContext) keptAddressNotice(number uint64) string {
 		return ""
 	}
 
-	notice := fmt.Sprintf(" Ticket %d keeps its address, and replies there still go to %s.", to.Ticket, cmp.Or(inline(to.Email, 254), "it"))
+	notice := fmt.Sprintf(" Ticket %d keeps its address, and replies there still go to %s.", to.Ticket, cmp.Or(wording.Inline(to.Email, 254), "it"))
 	if ticket, _ := cc.ticket(to.Ticket); ticket == nil {
 		return notice + " Ask a colleague to remove it there."
 	}

@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/wording"
 )
 
@@ -113,7 +114,7 @@ func (cc *commandContext) contactText(chat *desk.Chat) (lines []string, next []N
 	}
 
 	p := read(cc, func(r desk.Reader) (PatronHistory, error) { return ReadPatronHistory(r, chat) })
-	out := append([]string{emailLine(chat.Email, p.Verified)}, notices...)
+	out := append([]string{stafftext.EmailLine(chat.Email, p.Verified)}, notices...)
 
 	search := ""
 	if me := find(cc, func(r desk.Reader) (*desk.Staff, error) { return r.StaffMember(cc.me()) }); me != nil {
@@ -135,7 +136,7 @@ func (cc *commandContext) contactText(chat *desk.Chat) (lines []string, next []N
 		if e.Ticket == 0 {
 			what = fmt.Sprintf("chat %d", e.Chat)
 		}
-		out = append(out, fmt.Sprintf("Asked %s, %s: %s", wording.Ago(cc.now, e.At), what, inline(e.Subject, 80)))
+		out = append(out, fmt.Sprintf("Asked %s, %s: %s", wording.Ago(cc.now, e.At), what, wording.Inline(e.Subject, 80)))
 	}
 	return out, next
 }
@@ -151,7 +152,7 @@ func verifyAddress(cc *commandContext, inv invocation) Response {
 		return cc.refusef(notSent, "the patron hasn't given an email address.").
 			withSteps(cc.step("Ask for one", "form", inv.chat))
 	case chat.Verified:
-		return cc.answerf("%s is already verified.", inline(chat.Email, 254))
+		return cc.answerf("%s is already verified.", wording.Inline(chat.Email, 254))
 	}
 
 	result, err := cc.opts.Codes.SendCode(cc.ctx, cc.in.Actor, inv.chat)
@@ -163,5 +164,5 @@ func verifyAddress(cc *commandContext, inv invocation) Response {
 	cc.proposed = true
 	return inv.newAnswer(result).
 		withText("A code is on its way to %s, for %s to type in the chat.",
-			inline(chat.Email, 254), patronInSentence(chat))
+			wording.Inline(chat.Email, 254), stafftext.PatronInSentence(chat))
 }

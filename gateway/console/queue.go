@@ -5,11 +5,12 @@ package console
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/ops/chatstate"
 	"refdesk/gateway/ops/triage"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/wording"
 )
 
@@ -70,7 +71,7 @@ func listMine(cc *commandContext, _ invocation) Response {
 	add := func(chat *desk.Chat, details ...string) {
 		row := s.rowOf(chat, append([]string{cc.patronAbsence(chat)}, details...)...)
 		if len(chat.Tags) > 0 {
-			row.details = append(row.details, "tagged "+formatTags(chat.Tags))
+			row.details = append(row.details, "tagged "+stafftext.FormatTags(chat.Tags))
 		}
 		rows = append(rows, row)
 	}
@@ -80,15 +81,15 @@ func listMine(cc *commandContext, _ invocation) Response {
 		if chat.Offer.To != "" {
 			offer = "offered to " + s.publicName(chat.Offer.To)
 		}
-		add(chat, strings.TrimPrefix(s.chatStatus(chat), "yours, "), offer)
+		add(chat, s.ownChatStatus(chat), offer)
 	}
 
-	for _, chat := range s.filterChats(func(chat *desk.Chat, me string) bool { return !isOwner(chat, me) }) {
+	for _, chat := range s.filterChats(func(chat *desk.Chat, me string) bool { return !chatstate.IsOwner(chat, me) }) {
 		switch {
 		case isOffered(chat, s.me):
 			add(chat, "offered to you by "+s.publicName(chat.Offer.By))
 			next = append(next, cc.step(fmt.Sprintf("Accept chat %d", chat.Number), "accept", chat.Number))
-		case hasJoined(chat, s.me) && chat.State == desk.Claimed:
+		case chatstate.HasJoined(chat, s.me) && chat.State == desk.Claimed:
 			add(chat, "joined", s.chatStatus(chat))
 		}
 	}
@@ -130,9 +131,9 @@ func (cc *commandContext) patronAbsence(chat *desk.Chat) string {
 
 // showOwnChat answers the choice of an entry of !mine.
 func (cc *commandContext) showOwnChat(number uint64) Response {
-	if chat, _ := cc.chat(number); chat != nil && mustWrapUp(chat, cc.me()) {
+	if chat, _ := cc.chat(number); chat != nil && chatstate.MustWrapUp(chat, cc.me()) {
 		return cc.answerf("%s has ended.", wording.Capitalize(chatWithPatron(chat))).
-			withSteps(cc.step("Read it", HistoryCommand, number)).withSteps(cc.wrapUpSteps(chat)...)
+			withSteps(cc.step("Read it", stafftext.HistoryCommand, number)).withSteps(cc.wrapUpSteps(chat)...)
 	}
 	return cc.showConversation(number)
 }

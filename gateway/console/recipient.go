@@ -151,8 +151,8 @@ func (cc *commandContext) resolveRecipient(s *snapshot, inv invocation) recipien
 	why := inv.args
 	if len(inv.items) > 0 {
 		value = inv.items[0]
-	} else if first, more := cutWord(inv.args); isNumber(first) {
-		n, _ := parseNumber(normalizeWord(first))
+	} else if first, more := wording.CutWord(inv.args); isNumber(first) {
+		n, _ := parseNumber(wording.NormalizeWord(first))
 		if l := cc.listToActOn(recipientList, n); l != nil && l.target == inv.number() {
 			value = l.entries[n-1].value
 			why = more

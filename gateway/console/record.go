@@ -4,12 +4,12 @@ package console
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/cluster/desk/rota"
 	"refdesk/gateway/wording"
 )
@@ -21,10 +21,10 @@ const recordUndoWindow = time.Hour
 var recordChannels = []string{string(desk.ChannelDesk), string(desk.ChannelPhone), string(desk.ChannelVideo)}
 
 // detailName matches the start of a NAME=VALUE argument. The value extends to the next one.
-var detailName = regexp.MustCompile(`(?:^| )([\w.-]+) ?=`)
+var detailName = lazyregexp.New(`(?:^| )([\w.-]+) ?=`)
 
 // textArgument matches the start of the final argument, whose value may contain anything.
-var textArgument = regexp.MustCompile(`(?i)(?:^| )text ?=`)
+var textArgument = lazyregexp.New(`(?i)(?:^| )text ?=`)
 
 // varQuestionText is the form field for the text of a recorded question.
 const varQuestionText = "question"
@@ -63,7 +63,7 @@ func recordQuestion(cc *commandContext, inv invocation) Response {
 
 	x.Text = inv.question
 	isCustomField := !d.RecordsText && staffField(d, "text") != nil
-	if parts := textArgument.Split(wording.OneLine(inv.args), 2); len(parts) == 2 && !inv.fromForm && !isCustomField {
+	if parts := textArgument().Split(wording.OneLine(inv.args), 2); len(parts) == 2 && !inv.fromForm && !isCustomField {
 		_, inv.fields = splitDetails(parts[0])
 		x.Text = strings.TrimSpace(parts[1])
 	}
@@ -88,23 +88,30 @@ func recordQuestion(cc *commandContext, inv invocation) Response {
 		summary += ", with its text"
 	}
 
-	return cc.do(inv, x, "Not recorded").
-		withText("Recorded%s: %s.", cc.inDepartment(d.ID), summary).
-		withSteps(cc.step("Undo it", "record", 0).withArgs("undo"))
+	a := cc.do(inv, x, "Not recorded").withText("Recorded%s: %s.", cc.inDepartment(d.ID), summary)
+	cc.reversal.step = cc.step("Undo it", "record", 0).withArgs("undo")
+	cc.reversal.run = func(cc *commandContext) Response {
+		last := get(cc, desk.Reader.LastRecordedQuestion)
+		if last != nil && last.Recorded != a.Reply.At {
+			return cc.refusef(notUndone, "that is no longer the last question that you recorded.")
+		}
+		return cc.undoRecord(inv, d, last)
+	}
+	return a.withSteps(cc.reversal.step)
 }
 
 func (cc *commandContext) undoRecord(inv invocation, d *desk.Department, last *desk.RecordedQuestion) Response {
 	if last == nil || cc.now.Sub(last.Recorded) > recordUndoWindow {
-		return cc.refusef("Not undone", "you haven't recorded a question in the past hour.")
+		return cc.refusef(notUndone, "you haven't recorded a question in the past hour.")
 	}
-	return cc.do(inv, &desk.DeleteQuestion{ID: last.ID}, "Not undone").
+	return cc.do(inv, &desk.DeleteQuestion{ID: last.ID}, notUndone).
 		withText("No longer counted: %s.", wording.RecordedQuestion(last, cc.now.Std().In(rota.Zone(d))))
 }
 
 // splitDetails separates the NAME=VALUE arguments from the words before them.
 func splitDetails(args string) (words string, details []desk.FieldValue) {
-	texts := detailName.Split(args, -1)
-	for i, match := range detailName.FindAllStringSubmatch(args, -1) {
+	texts := detailName().Split(args, -1)
+	for i, match := range detailName().FindAllStringSubmatch(args, -1) {
 		details = append(details, desk.FieldValue{Name: strings.ToLower(match[1]), Value: strings.Trim(texts[i+1], ` ,"`)})
 	}
 	return strings.Trim(texts[0], " ,"), details
@@ -175,7 +182,7 @@ func setRecordDetail(x *desk.RecordQuestion, d *desk.Department, detail desk.Fie
 			x.Location, problem = chooseOption("the location", detail.Value, d.Locations)
 		}
 	case "time":
-		minutes, ok := parseNumber(strings.TrimSpace(minutesUnit.ReplaceAllString(trimFullStop(detail.Value), "")))
+		minutes, ok := parseNumber(strings.TrimSpace(minutesUnit().ReplaceAllString(trimFullStop(detail.Value), "")))
 		if !ok || minutes > 24*60 {
 			return "give the time spent in minutes, as in time=10"
 		}
@@ -199,8 +206,8 @@ func setRecordDetail(x *desk.RecordQuestion, d *desk.Department, detail desk.Fie
 }
 
 var (
-	minutesUnit   = regexp.MustCompile(`(?i)m(in(ute)?s?)?$`)
-	endsWithClock = regexp.MustCompile(`(?i)^(yesterday |.*\d{4}.* )?\d\d?:\d\d ?([ap]m)?$`)
+	minutesUnit   = lazyregexp.New(`(?i)m(in(ute)?s?)?$`)
+	endsWithClock = lazyregexp.New(`(?i)^(yesterday |.*\d{4}.* )?\d\d?:\d\d ?([ap]m)?$`)
 )
 
 // parseAskedAt parses a time today, "yesterday" with a time, or a date with a time.
@@ -211,7 +218,7 @@ func parseAskedAt(text string, now time.Time) (at desk.Time, problem string) {
 	}
 
 	for _, candidate := range []string{text, now.Format(time.DateOnly) + " " + clock} {
-		if t, err := rota.ParseTimestamp(candidate, rota.UnknownOrder, now.Location()); err == nil && endsWithClock.MatchString(text) {
+		if t, err := rota.ParseTimestamp(candidate, rota.UnknownOrder, now.Location()); err == nil && endsWithClock().MatchString(text) {
 			return max(desk.TimeOf(t), 1), "" // 0 would mean now
 		}
 	}

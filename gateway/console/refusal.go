@@ -3,13 +3,13 @@
 package console
 
 import (
-	"cmp"
 	"fmt"
 	"strconv"
 	"strings"
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/wording"
 )
 
@@ -25,17 +25,22 @@ type attempt struct {
 	retryArgs string // arguments for repeating the command
 }
 
-// explain returns a sentence that describes the refusal, and suggested next steps.
+// explain returns the text that follows the refusal's marker, and suggested next steps.
 func (a attempt) explain(r desk.Reader, err *desk.Error, now desk.Time) (text string, next []NextStep) {
 	if err.Chat != 0 {
 		a.chat = err.Chat
 	}
 
 	why, next := a.reason(r, err, now)
+	return why + ".", next
+}
+
+// marker returns the marker of the refusal.
+func (a attempt) marker() string {
 	if a.text != "" {
-		return refusal(notSent, why+"."), next
+		return notSent
 	}
-	return refusal(a.failure, why+"."), next
+	return a.failure
 }
 
 // step returns a single step that targets the attempt's chat or ticket.
@@ -67,7 +72,7 @@ func (a attempt) reason(r desk.Reader, err *desk.Error, now desk.Time) (why stri
 	case a.me:
 		who = "you"
 	default:
-		who = PublicNames(r)(err.Staff)
+		who = stafftext.PublicNames(r)(err.Staff)
 	}
 
 	switch err.Code {
@@ -93,7 +98,7 @@ func (a attempt) reason(r desk.Reader, err *desk.Error, now desk.Time) (why stri
 			return a.ownedReason(r, who, now.Sub(err.At)), next
 		}
 	case desk.Ended:
-		if err.Field != desk.FieldEntry {
+		if err.Chat != 0 {
 			return a.endedReason(who, err, now), a.stepsAfterEnd()
 		}
 	case desk.Invalid:
@@ -108,7 +113,7 @@ func (a attempt) reason(r desk.Reader, err *desk.Error, now desk.Time) (why stri
 		next = a.formStep("Add one", "email", "EMAIL")
 	case desk.NewerMessage:
 		return a.newerMessageReason(r, err), []NextStep{
-			typedOnly(stepAt(a.place, "Read the chat first", HistoryCommand, a.chat)),
+			typedOnly(stepAt(a.place, "Read the chat first", stafftext.HistoryCommand, a.chat)),
 			{Label: "Close it anyway", Command: syntaxAt(a.place, "close!", a.chat) + a.retryArgs},
 		}
 	case desk.NeedsTag:
@@ -200,22 +205,14 @@ func (a attempt) newerMessageReason(r desk.Reader, err *desk.Error) string {
 	chat, _ := r.Chat(a.chat)
 	who := "the patron"
 	if chat != nil {
-		who = patronInSentence(chat)
+		who = stafftext.PatronInSentence(chat)
 	}
 	if err.Field == desk.FieldTyping {
 		return who + " is still typing"
 	}
 	if m, e := r.ChatMessage(a.chat, err.MessageNumber); e == nil {
-		return fmt.Sprintf("%s wrote: %s", who, quoted(m.Text, 200))
+		return fmt.Sprintf("%s wrote: %s", who, wording.Quoted(m.Text, 200))
 	}
 
 	return who + " has just written"
-}
-
-// PublicNames returns a function that looks up an account's public name, falling back to the account
-// name.
-func PublicNames(r desk.Reader) func(account string) string {
-	return func(account string) string {
-		return cmp.Or(wording.OneLine(r.PublicName(account)), account)
-	}
 }

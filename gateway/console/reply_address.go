@@ -3,66 +3,16 @@
 package console
 
 import (
-	"cmp"
-	"fmt"
 	"slices"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/stafftext"
+	"refdesk/gateway/wording"
 )
 
-// AddressNotice says where replies to a chat's patron go, and which address was given in the chat. It
-// returns "" if they are the same.
-func AddressNotice(r desk.Reader, chat *desk.Chat) string {
-	to := r.ReplyAddress(chat)
-	if to.Ticket == 0 {
-		return ""
-	}
-
-	notice := fmt.Sprintf("Replies in ticket %d go to %s.", to.Ticket, cmp.Or(inline(to.Email, 254), "another address"))
-	if to.Removed {
-		notice = fmt.Sprintf("Ticket %d has no email address.", to.Ticket)
-	}
-
-	given := addressWithStatus(chat.Email, chat.Verified)
-	switch {
-	case to.Proposed:
-		notice += " A change to " + given + " awaits approval there."
-	case chat.Email != "":
-		notice += " This chat has " + given + "."
-	}
-	return notice
-}
-
-// awaitsAddress explains desk.ReplyAddress.StopsChatReplies.
-const awaitsAddress = "Your reply will be emailed only once the new address is accepted in the ticket."
-
-func (v eventView) chatRepliesStopped() bool { return v.r.ReplyAddress(v.chat).StopsChatReplies }
-
-// chatWasEmailed reports whether any of the chat's messages has been emailed.
-func (v eventView) chatWasEmailed() bool {
-	emailed, _ := v.r.EmailedRecipients(v.chat.Number)
-	return len(emailed) > 0
-}
-
-func (v eventView) replyReachedBrowser() bool { return !hasUndeliveredReply(v.r, v.chat) }
-
-// hasUndeliveredReply reports whether a chat ends with a staff message that the patron's browser lacks.
-func hasUndeliveredReply(r desk.Reader, chat *desk.Chat) bool {
-	for n := chat.MessageCount; n > 0; n-- {
-		m, err := r.ChatMessage(chat.Number, n)
-		if err != nil || m.From == desk.FromPatron {
-			break
-		}
-		if m.From == desk.FromStaff && m.Kind != desk.NoteMessage {
-			return m.Seq > chat.Received
-		}
-	}
-	return false
-}
-
-// addressNotice is AddressNotice for the sender.
+// addressNotice is stafftext.AddressNotice for the sender.
 func (cc *commandContext) addressNotice(chat *desk.Chat) string {
-	return get(cc, func(r desk.Reader) string { return AddressNotice(r, chat) })
+	return get(cc, func(r desk.Reader) string { return stafftext.AddressNotice(r, chat) })
 }
 
 // replyAddress is desk.Reader.ReplyAddress for the sender.
@@ -80,17 +30,9 @@ func (cc *commandContext) addressToTell(chat *desk.Chat) string {
 	return to.Email
 }
 
-// formatAddressProposals returns a sentence for each proposal, with a leading space.
-func formatAddressProposals(proposals []desk.AddressProposal) (text string) {
-	for _, p := range proposals {
-		text += fmt.Sprintf(" A change to %s was proposed in chat %d.", inline(p.Email, 254), p.Chat)
-	}
-	return text
-}
-
 // proposalNotice names the addresses that are proposed for a ticket.
 func (cc *commandContext) proposalNotice(ticket *desk.Ticket) string {
-	return get(cc, func(r desk.Reader) string { return formatAddressProposals(r.AddressProposals(ticket)) })
+	return get(cc, func(r desk.Reader) string { return stafftext.FormatAddressProposals(r.AddressProposals(ticket)) })
 }
 
 // hasFailedReply reports whether one of a ticket's recent replies was not delivered.
@@ -120,7 +62,7 @@ func (cc *commandContext) offerProposal(chat *desk.Chat) (lines []string, next [
 
 		lines = append(lines, "The new address may be another person's. Accepting it sends them:")
 		for _, e := range p.Replies {
-			lines = append(lines, quoted(e.Text, 80))
+			lines = append(lines, wording.Quoted(e.Text, 80))
 		}
 		next = append(next, cc.step("Accept it", "email", chat.Number).withArgs(p.Email))
 	}

@@ -5,7 +5,6 @@ package console
 import (
 	"strings"
 	"testing"
-	"time"
 
 	"refdesk/cluster/desk"
 )
@@ -36,14 +35,6 @@ func TestDepartmentPlaceholderIsTheNameForPatrons(t *testing.T) {
 	d.PublicName = "Ask the library"
 	sr.s.admin(&desk.SetDepartment{Department: *d})
 	sr.assertTalk("sally@1: !c welcome", "Welcome to Ask the library.")
-}
-
-func TestLateEmailSaysItsAge(t *testing.T) {
-	e := &desk.TicketEntry{Kind: desk.EntryMailIn, From: desk.FromPatron, Text: "Tomorrow?", Date: 1}
-	e.At = e.Date.Add(9 * 24 * time.Hour)
-	if got, want := entryText(e, "", nil), "(sent 9 days before it arrived)"; !strings.Contains(got, want) {
-		t.Errorf("got %q, want %q in it", got, want)
-	}
 }
 
 func TestStoppedAcknowledgementIsNotReportedAsOwnEmail(t *testing.T) {

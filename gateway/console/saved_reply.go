@@ -3,6 +3,7 @@
 package console
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -15,7 +16,7 @@ func savedReplyFields(s *formView) []Field {
 	f := Field{Var: varName, Label: "Reply", Type: ListSingle, Required: true}
 	all, _ := s.r.SavedRepliesFor(s.place.number())
 	for _, savedReply := range localizeReplies(all, localeOf(s.chat, s.ticket)) {
-		f.Options = append(f.Options, Option{Label: savedReply.Name + " – " + inline(savedReply.Text, 80), Value: savedReply.Name})
+		f.Options = append(f.Options, Option{Label: savedReply.Name + " – " + wording.Inline(savedReply.Text, 80), Value: savedReply.Name})
 	}
 	return []Field{f}
 }
@@ -26,7 +27,7 @@ const maxSavedReplies = 40
 // useSavedReply lists the saved replies, previews one, or sends it.
 func useSavedReply(cc *commandContext, inv invocation) Response {
 	all := cc.localizedReplies(inv)
-	name, more := cutWord(inv.args)
+	name, more := wording.CutWord(inv.args)
 	if len(inv.items) == 1 { // chosen in a form, or by "!N", which sets args to "show"
 		name = inv.items[0]
 		more = inv.args
@@ -43,19 +44,27 @@ func useSavedReply(cc *commandContext, inv invocation) Response {
 		return response
 	}
 
+	actions := cmp.Or(cc.repliesByName(inv.number())[savedReply.Name], savedReply)
 	text := cc.fillPlaceholders(savedReply.Text, inv)
 	switch missing := remainingPlaceholders(text, savedReply); {
 	case len(missing) > 0:
 		return cc.refusef(inv.publishMarker(), `the reply %s needs a value for %s. Its text: "%s"`,
 			savedReply.Name, strings.Join(missing, ", "), wording.Truncate(text, 1000))
-	case normalizeWord(more) == "show":
-		return cc.answerf("%s\n%s: \"%s\"", previewNotice, savedReply.Name, text).
+	case wording.NormalizeWord(more) == "show":
+		return cc.answerf("%s\n%s: \"%s\"%s", previewNotice, savedReply.Name, text, cc.replyActionsText(inv, actions)).asPreview().
 			withLeadingSteps(cc.step(inv.publishLabel("it"), "c", inv.number()).withArgs(savedReply.Name))
 	case more != "":
 		return cc.refusef(inv.publishMarker(), "the only word allowed after the name is show, which previews the reply.")
 	}
 
-	response = cc.publish(inv, text)
+	if inv.ticket != 0 {
+		response = cc.addToDraftWithStatus(inv.ticket, text, actions.Status)
+	} else {
+		response = cc.publish(inv, text)
+	}
+	if response.Reply.Seq != 0 {
+		response.Text += cc.addReplyTags(inv, actions.Tags)
+	}
 	if response.Refused == nil {
 		cc.proposeBestEffort(&desk.UseSavedReply{Name: savedReply.Name}) // only affects the sort order of saved replies
 	}
@@ -78,11 +87,12 @@ func (cc *commandContext) listSavedReplies(all []*desk.SavedReply, inv invocatio
 	l := &numberedList{kind: savedReplyList, target: inv.number()}
 	l.noteLimit(maxSavedReplies, len(all))
 	for _, savedReply := range all[:min(len(all), maxSavedReplies)] {
-		e := listEntry{label: savedReply.Name + ": " + quoted(savedReply.Text, 60), value: savedReply.Name, command: "c", args: "show"}
+		e := listEntry{label: savedReply.Name + ": " + wording.Quoted(savedReply.Text, 60), value: savedReply.Name, command: "c", args: "show"}
 		if inv.number() == 0 {
 			e.command = ""
 			send := cc.exampleStep("Send it to a chat's patron", "c", "CHAT "+savedReply.Name)
 			e.text = fmt.Sprintf("%s\n%s\n%s: \"%s\"", previewNotice, send, savedReply.Name, savedReply.Text)
+			e.outcome = OutcomePreviewed
 		}
 		l.entries = append(l.entries, e)
 	}
@@ -106,7 +116,7 @@ func (cc *commandContext) findSavedReply(all []*desk.SavedReply, inv invocation,
 		name = l.entries[n-1].value
 	}
 
-	if translationNameRE.MatchString(name) { // an explicit translation, such as greeting.es
+	if translationNameRE().MatchString(name) { // an explicit translation, such as greeting.es
 		own := cc.savedRepliesFor(inv.number())
 		i := slices.IndexFunc(own, func(savedReply *desk.SavedReply) bool { return savedReply.Name == strings.ToLower(name) })
 		if i >= 0 {
@@ -122,7 +132,7 @@ func (cc *commandContext) findSavedReply(all []*desk.SavedReply, inv invocation,
 
 	i := slices.Index(names, one)
 	if i < 0 {
-		return nil, cc.refusef(inv.publishMarker(), "no saved reply is called %s.", quoted(name, 40)).withSteps(list)
+		return nil, cc.refusef(inv.publishMarker(), "no saved reply is called %s.", wording.Quoted(name, 40)).withSteps(list)
 	}
 	return all[i], Response{}
 }

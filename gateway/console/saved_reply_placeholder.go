@@ -3,11 +3,11 @@
 package console
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // placeholderPattern matches refdesk's placeholders: {name} or {name|fallback}.
@@ -32,20 +32,20 @@ const blankPattern = `\B\[(?i:(?:insert|enter|add) [^\[\]\n]+|` +
 const texPattern = `\\[A-Za-z]+\*?(?:\[[^\[\]\n]*\])?(?:\{[^{}\n]*\})+|[\^_]\{[^{}\n]*\}`
 
 var (
-	placeholderRE      = regexp.MustCompile(placeholderPattern + `|` + foreignPlaceholderPattern)
-	placeholderOrTeXRE = regexp.MustCompile(`(?:` + texPattern + `)|(` + foreignPlaceholderPattern +
+	placeholderRE      = lazyregexp.New(placeholderPattern + `|` + foreignPlaceholderPattern)
+	placeholderOrTeXRE = lazyregexp.New(`(?:` + texPattern + `)|(` + foreignPlaceholderPattern +
 		`|[#$]?\{[A-Za-z][\w.-]*(?:\|[^{}]*)?\}|` + blankPattern + `)`)
 )
 
 // PlaceholderSpans returns the start and end offsets of the placeholders in a saved reply.
-func PlaceholderSpans(text string) [][]int { return placeholderRE.FindAllStringIndex(text, -1) }
+func PlaceholderSpans(text string) [][]int { return placeholderRE().FindAllStringIndex(text, -1) }
 
-var wordsInBraces = regexp.MustCompile(`\{ *\pL[^{}\n]{0,60}\}`)
+var wordsInBraces = lazyregexp.New(`\{ *\pL[^{}\n]{0,60}\}`)
 
 // PlaceholderWarning returns a warning if a saved reply has words in braces, such as {first name},
 // that are neither filled in nor keep the reply from being sent. Otherwise it returns "".
 func PlaceholderWarning(text string) string {
-	found := wordsInBraces.FindString(placeholderOrTeXRE.ReplaceAllString(text, ""))
+	found := wordsInBraces().FindString(placeholderOrTeXRE().ReplaceAllString(text, ""))
 	if found == "" {
 		return ""
 	}
@@ -55,8 +55,8 @@ func PlaceholderWarning(text string) string {
 // expandPlaceholders replaces each placeholder with its value or else its fallback. A placeholder
 // with neither is left unchanged.
 func expandPlaceholders(text string, known map[string]string) string {
-	return placeholderRE.ReplaceAllStringFunc(text, func(found string) string {
-		switch m := placeholderRE.FindStringSubmatch(found); {
+	return placeholderRE().ReplaceAllStringFunc(text, func(found string) string {
+		switch m := placeholderRE().FindStringSubmatch(found); {
 		case m[1] != "" && known[m[1]] != "":
 			return known[m[1]]
 		case m[2] != "":
@@ -68,7 +68,7 @@ func expandPlaceholders(text string, known map[string]string) string {
 
 // findPlaceholders returns the distinct placeholders and blanks in text.
 func findPlaceholders(text string) (out []string) {
-	for _, m := range placeholderOrTeXRE.FindAllStringSubmatch(text, -1) {
+	for _, m := range placeholderOrTeXRE().FindAllStringSubmatch(text, -1) {
 		gap := m[1]
 		if strings.HasPrefix(gap, "___") || strings.HasSuffix(gap, "___") {
 			gap = "___"

@@ -5,23 +5,23 @@ package console
 import (
 	"cmp"
 	"math"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/cluster/lib/safelink"
 )
 
 // translationNameRE splits the name of a translated saved reply, such as greeting.es or
 // greeting.pt-br, into base name and locale.
-var translationNameRE = regexp.MustCompile(`^(.+)\.([a-z]{2,3}(?:-[a-z]{2,4})?)$`)
+var translationNameRE = lazyregexp.New(`^(.+)\.([a-z]{2,3}(?:-[a-z]{2,4})?)$`)
 
 // SplitReplyName splits a name such as greeting.es into its base name and language tag. Both are
 // empty if the name has no language suffix.
 func SplitReplyName(name string) (base, language string) {
-	if m := translationNameRE.FindStringSubmatch(name); m != nil {
+	if m := translationNameRE().FindStringSubmatch(name); m != nil {
 		return m[1], m[2]
 	}
 	return "", ""

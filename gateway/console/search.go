@@ -4,10 +4,12 @@ package console
 
 import (
 	"fmt"
+	"net/url"
 	"slices"
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/wording"
 	"refdesk/gateway/wording/searchtext"
 )
@@ -21,6 +23,9 @@ type Searcher interface {
 
 // maxHits limits the results that find shows.
 const maxHits = 8
+
+// maxAnswerPassage is the length to which a colleague's answer is cut in a result, in characters.
+const maxAnswerPassage = 90
 
 // maxFoundFAQs limits the FAQs that find shows.
 const maxFoundFAQs = 3
@@ -82,20 +87,23 @@ func runSearch(cc *commandContext, inv invocation) Response {
 			h.State = get(cc, func(r desk.Reader) string { return wording.ChatStatus(r, chat) })
 		}
 		h.Department = departments[i]
+		if found.Relaxed {
+			h.Reply = nil // it may answer another question, so the match is shown
+		}
 		l.entries = append(l.entries, hitEntry(h, cc.publicName, cc.now))
 	}
 
 	var counts []string
 	if len(found.Hits) > 0 {
-		counts = append(counts, wording.Count(len(found.Hits), "conversation")+in)
+		counts = append(counts, countShown(len(found.Hits), int(found.Total), found.Next != "", "conversation")+in)
 	}
 
 	for _, h := range found.Questions {
-		department := get(cc, func(r desk.Reader) string { return departmentLabel(r, cc.me(), h.Question.Department) })
+		department := get(cc, func(r desk.Reader) string { return stafftext.DepartmentLabel(r, cc.me(), h.Question.Department) })
 		l.entries = append(l.entries, questionEntry(h, department, cc.now))
 	}
 	if len(found.Questions) > 0 {
-		counts = append(counts, wording.Count(len(found.Questions), "recorded question"))
+		counts = append(counts, countShown(len(found.Questions), found.QuestionTotal, found.QuestionTotal > len(found.Questions), "recorded question"))
 	}
 
 	for _, q := range found.FAQs {
@@ -111,7 +119,7 @@ func runSearch(cc *commandContext, inv invocation) Response {
 		counts = append(counts, wording.Count(len(found.FAQs), "FAQ"))
 	}
 	if nothing {
-		a := cc.answerf("%sNo results for %s.", remarks, quoted(query, 100)).withSteps(next...)
+		a := cc.answerf("%sNo results for %s.", remarks, wording.Quoted(query, 100)).withSteps(next...)
 		if len(l.entries) == 0 {
 			return a.withSteps(cc.exampleStep("Try other words", "find", "WORDS"))
 		}
@@ -121,13 +129,21 @@ func runSearch(cc *commandContext, inv invocation) Response {
 
 	a := cc.answerf("%s%s:", remarks, wording.List(counts)).withSteps(next...)
 	if found.Next != "" || found.QuestionTotal > len(found.Questions) {
-		if url := cc.pageURL("/search"); url != "" && !cc.onPages {
-			a = a.withLink("More", url)
+		if link := cc.pageURL("/search?q=" + url.QueryEscape(query)); link != "" && !cc.onPages {
+			a = a.withLink("More", link)
 		} else {
 			a.Text = "The Transcripts page has more results. " + a.Text
 		}
 	}
 	return cc.withList(l, a)
+}
+
+// countShown counts the results in a list, and names the total if there are more.
+func countShown(shown, total int, more bool, noun string) string {
+	if !more {
+		return wording.Count(shown, noun)
+	}
+	return fmt.Sprintf("%d of %s", shown, wording.Count(total, noun))
 }
 
 // pickedHit returns the search result that a bare number at the bot selects, by position or else by
@@ -164,7 +180,7 @@ func (cc *commandContext) pickedHit(p parsedInput) (l *numberedList, hit listEnt
 // hitEntry returns the list entry of a search result. Picking it shows the chat's transcript, or
 // opens the ticket.
 func hitEntry(h desk.SearchHit, name func(account string) string, now desk.Time) listEntry {
-	e := listEntry{command: HistoryCommand, target: h.Number}
+	e := listEntry{command: stafftext.HistoryCommand, target: h.Number}
 	kind := "Chat"
 	if h.Ticket {
 		kind = "Ticket"
@@ -181,13 +197,24 @@ func hitEntry(h desk.SearchHit, name func(account string) string, now desk.Time)
 	if h.Ticket && h.Title.Text != "" && len(h.Title.Highlights) >= len(line.Text.Highlights) { // the subject matches as well
 		line = desk.MatchingMessage{Text: h.Title}
 	}
-	if line.Role != string(desk.FromPatron) {
-		author = inline(searchtext.Label(line, h.Name, name), 60)
+
+	// The sender knows the question that they searched for, and wants to see how it was answered.
+	limit := maxPassage
+	isQuestion := line.Role == string(desk.FromPatron) || line.Text.Text == h.Title.Text
+	if h.Reply != nil && isQuestion && len(line.Text.Highlights) > 0 {
+		line = *h.Reply
+	}
+	if line.Role == string(desk.FromStaff) {
+		limit = maxAnswerPassage
 	}
 
-	e.label = joinFields(fmt.Sprint(kind, " ", h.Number), inlineName(h.Name), h.Department, hitStatus(h.State), age, author)
+	if line.Role != string(desk.FromPatron) {
+		author = wording.Inline(searchtext.Label(line, h.Name, name), 60)
+	}
+
+	e.label = wording.JoinFields(fmt.Sprint(kind, " ", h.Number), wording.InlineName(h.Name), h.Department, hitStatus(h.State), age, author)
 	if strings.TrimSpace(line.Text.Text) != "" {
-		e.label += ": " + passage(line.Text)
+		e.label += ": " + passage(line.Text, limit)
 	}
 	return e
 }
@@ -206,23 +233,23 @@ func hitStatus(state string) string {
 // questionEntry returns the list entry of a recorded question. Picking it shows the whole text.
 func questionEntry(h desk.QuestionHit, department string, now desk.Time) listEntry {
 	q := h.Question
-	heading := joinFields("Asked "+wording.ByChannel(q.Channel), department, wording.Ago(now, q.At))
-	return listEntry{label: heading + ": " + passage(h.Text), question: q.ID}
+	heading := wording.JoinFields("Asked "+wording.ByChannel(q.Channel), department, wording.Ago(now, q.At))
+	return listEntry{label: heading + ": " + passage(h.Text, maxPassage), question: q.ID}
 }
 
-// passage quotes a short part of an excerpt that has its first match.
-func passage(x desk.Excerpt) string {
+// passage quotes up to limit characters of an excerpt, with its first match.
+func passage(x desk.Excerpt, limit int) string {
 	const lead = 15 // bytes to keep before a match that would be cut off
 
 	text := x.Text
-	if len(x.Highlights) > 0 && x.Highlights[0].End > maxPassage && x.Highlights[0].Start > lead {
+	if len(x.Highlights) > 0 && x.Highlights[0].End > limit && x.Highlights[0].Start > lead {
 		start := x.Highlights[0].Start
 		if blank := strings.IndexByte(text[start-lead:start], ' '); blank >= 0 {
 			start += blank + 1 - lead
 		}
 		text = "…" + text[start:]
 	}
-	return quotedStart(text, maxPassage)
+	return quotedStart(text, limit)
 }
 
 // excerptMessage returns the best non-empty snippet of a search result, or else its title.

@@ -13,6 +13,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lib/testenv"
+	"refdesk/gateway/stafftext"
 )
 
 var (
@@ -154,7 +155,7 @@ func (talk *randomTalk) wait(d time.Duration) {
 			talk.seq = e.Seq
 			var text string
 			talk.s.read(staff("sally"), func(r desk.Reader) error {
-				text, _ = EventForXMPP(r, "sally", e)
+				text = stafftext.EventForXMPP(r, "sally", e).Text
 				return nil
 			})
 

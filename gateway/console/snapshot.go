@@ -8,8 +8,10 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/ops/chatstate"
 	"refdesk/gateway/ops/danger"
 	"refdesk/gateway/ops/triage"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/wording"
 )
 
@@ -28,7 +30,8 @@ type snapshot struct {
 	depts     map[string]*desk.Department
 	deptViews []desk.DepartmentView
 
-	permissions map[uint64]permission // by chat number, for chat and chats
+	permissions    map[uint64]permission // by chat number, for chat and chats
+	canRemoveEmail bool                  // see desk.Reader.CanRemoveEmail
 
 	tenantScopes map[string]desk.TenantScope // by department ID, for the sender's chats and the current ticket
 
@@ -73,7 +76,7 @@ func (s *snapshot) read(r desk.Reader) (err error) {
 		return err
 	}
 
-	s.soleDept = soleDepartment(r, s.me)
+	s.soleDept = stafftext.SoleDepartment(r, s.me)
 	s.deptViews = r.Departments(s.now)
 	s.depts = map[string]*desk.Department{}
 	s.depts[desk.PracticeDepartment], err = r.Department(desk.PracticeDepartment)
@@ -88,9 +91,9 @@ func (s *snapshot) read(r desk.Reader) (err error) {
 		}
 	}
 
-	s.chats = chatsIn(r, desk.Waiting, desk.Claimed, desk.Missed)
+	s.chats = chatstate.ChatsIn(r, desk.Waiting, desk.Claimed, desk.Missed)
 	for _, chat := range r.ChatsToWrapUp(s.me) {
-		if isUndecided(chat, s.me) {
+		if chatstate.IsUndecided(chat, s.me) {
 			s.chats = append(s.chats, chat)
 		}
 	}
@@ -100,7 +103,7 @@ func (s *snapshot) read(r desk.Reader) (err error) {
 	for _, chat := range s.chats {
 		s.permissions[chat.Number] = permissionsIn(r, chat)
 		s.waitingSince[chat.Number] = r.Waiter(chat).Since
-		if chat.State == desk.Waiting || isActiveParticipant(chat, s.me) || isOffered(chat, s.me) || mustWrapUp(chat, s.me) {
+		if chat.State == desk.Waiting || isActiveParticipant(chat, s.me) || isOffered(chat, s.me) || chatstate.MustWrapUp(chat, s.me) {
 			s.danger[chat.Number] = danger.FlagsChat(r, chat)
 		}
 	}
@@ -122,14 +125,6 @@ func (s *snapshot) activeDepartments() []desk.DepartmentView {
 
 func (s *snapshot) inDanger(chat *desk.Chat) bool { return s.danger[chat.Number] }
 
-// chatsIn returns the chats in the given states, grouped by state.
-func chatsIn(r desk.Reader, states ...desk.ChatState) (out []*desk.Chat) {
-	for _, state := range states {
-		out = append(out, r.Chats(desk.ChatFilter{State: state})...)
-	}
-	return out
-}
-
 // readPlace loads the sender's role and departments, the current chat or ticket, and any unexpired
 // held text.
 func (s *snapshot) readPlace(r desk.Reader) error {
@@ -140,6 +135,7 @@ func (s *snapshot) readPlace(r desk.Reader) error {
 
 	s.role = p.Role
 	s.ownDepts = p.Departments
+	s.canRemoveEmail = r.CanRemoveEmail()
 	s.permissions = map[uint64]permission{}
 
 	switch {
@@ -186,15 +182,15 @@ func (s *snapshot) publicName(account string) string {
 	return cmp.Or(s.names[account], account)
 }
 
-// departmentName returns the name of a department.
-func (s *snapshot) departmentName(id string) string { return departmentName(s.depts[id], id) }
+// stafftext.DepartmentName returns the name of a department.
+func (s *snapshot) departmentName(id string) string { return stafftext.DepartmentName(s.depts[id], id) }
 
-// departmentLabel is like departmentName, but returns "" for the sender's only department.
+// stafftext.DepartmentLabel is like stafftext.DepartmentName, but returns "" for the sender's only department.
 func (s *snapshot) departmentLabel(id string) string {
 	if id == s.soleDept {
 		return ""
 	}
-	return inline(s.departmentName(id), 40)
+	return wording.Inline(s.departmentName(id), 40)
 }
 
 // nameOrYou is like publicName, but returns "you" for the sender.
@@ -217,7 +213,7 @@ func (s *snapshot) filterChats(fit func(chat *desk.Chat, me string) bool) (out [
 
 // ownChats returns the sender's chats: patrons in danger, then by the longest wait for a reply.
 func (s *snapshot) ownChats() []*desk.Chat {
-	own := s.filterChats(isOwner)
+	own := s.filterChats(chatstate.IsOwner)
 	slices.SortStableFunc(own, func(a, b *desk.Chat) int {
 		return desk.LongestWait(s.waitingSince[a.Number], s.waitingSince[b.Number])
 	})
@@ -230,11 +226,11 @@ func (s *snapshot) inState(state desk.ChatState) []*desk.Chat {
 
 // chatLine formats a chat's number, patron, department and status.
 func (s *snapshot) chatLine(chat *desk.Chat) string {
-	fields := []string{fmt.Sprint(chat.Number, " ", cmp.Or(inlineName(chat.Name), "Guest")), s.departmentLabel(chat.Department)}
+	fields := []string{fmt.Sprint(chat.Number, " ", cmp.Or(wording.InlineName(chat.Name), "Guest")), s.departmentLabel(chat.Department)}
 	if s.inDanger(chat) {
 		fields = append(fields, danger.Label)
 	}
-	return joinFields(append(fields, s.chatStatus(chat))...)
+	return wording.JoinFields(append(fields, s.chatStatus(chat))...)
 }
 
 // chatStatus describes the state of a chat.
@@ -247,18 +243,7 @@ func (s *snapshot) chatStatus(chat *desk.Chat) string {
 			return "with " + s.nameOrYou(chat.Owner) + ", reply not seen"
 		}
 		if chat.Owner == s.me {
-			yours := "yours, answered"
-			if since := s.waitingSince[chat.Number]; since != 0 {
-				yours = "yours, waiting " + wording.ShortDuration(s.now.Sub(since)) + " for an answer"
-			}
-			if until := chat.Promise.Until; until > s.now {
-				yours += ", expects you in " + wording.ShortDuration(until.Sub(s.now))
-			}
-			if line := s.slots.SlotOf(chat.Number, 0); line != 0 {
-				yours += fmt.Sprintf(", on line %d", line)
-			}
-
-			return yours
+			return "yours, " + s.ownChatStatus(chat)
 		}
 
 		if since := s.waitingSince[chat.Number]; since != 0 {
@@ -283,6 +268,25 @@ func (s *snapshot) chatStatus(chat *desk.Chat) string {
 	return fmt.Sprintf("closed %s by %s", wording.Ago(s.now, chat.ClosedAt), s.nameOrYou(chat.ClosedBy))
 }
 
+// ownChatStatus is chatStatus for a list of the sender's own chats, which need not say whose they are.
+func (s *snapshot) ownChatStatus(chat *desk.Chat) string {
+	if chat.List() != desk.Claimed || chat.Owner != s.me || (chat.Unreachable() && chat.Answered) {
+		return s.chatStatus(chat)
+	}
+
+	status := "answered"
+	if since := s.waitingSince[chat.Number]; since != 0 {
+		status = "waiting " + wording.ShortDuration(s.now.Sub(since)) + " for an answer"
+	}
+	if until := chat.Promise.Until; until > s.now {
+		status += ", expects you in " + wording.ShortDuration(until.Sub(s.now))
+	}
+	if line := s.slots.SlotOf(chat.Number, 0); line != 0 {
+		status += fmt.Sprintf(", on line %d", line)
+	}
+	return status
+}
+
 // staffLine describes a colleague in one line.
 func (s *snapshot) staffLine(p *desk.Staff) string {
 	presence := map[desk.Availability]string{
@@ -298,7 +302,7 @@ func (s *snapshot) staffLine(p *desk.Staff) string {
 	}
 
 	line := fmt.Sprintf("%s (%s), %s", wording.OneLine(p.Name), p.Account, presence)
-	own := s.filterChats(func(chat *desk.Chat, _ string) bool { return isOwner(chat, p.Account) })
+	own := s.filterChats(func(chat *desk.Chat, _ string) bool { return chatstate.IsOwner(chat, p.Account) })
 	if len(own) > 0 {
 		line += ", has " + wording.Count(len(own), "chat")
 	}

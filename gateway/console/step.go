@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"refdesk/gateway/stafftext"
 )
 
 // NextStep is a suggested follow-up command in a Response. In a chat or ticket, answers give steps instead of
@@ -20,10 +22,7 @@ type NextStep struct {
 
 // String returns the step as a line: "Claim it: !claim".
 func (s NextStep) String() string {
-	if s.Bot {
-		return s.Label + ", at the bot: " + s.Command
-	}
-	return s.Label + ": " + s.Command
+	return stafftext.Step{Label: s.Label, Command: s.Command, Bot: s.Bot}.String()
 }
 
 // stepAt returns a step that runs command on a chat or ticket, in the syntax used at place.
@@ -92,8 +91,9 @@ func (cc *commandContext) usageHelpStep(name string) NextStep {
 	return cc.exampleStep("See how it works", "help", name)
 }
 
-// withText sets the text of an answer.
+// withText replaces the text of an answer, and with it the outcome.
 func (a Response) withText(format string, args ...any) Response {
+	a.Outcome = OutcomeAnswered
 	a.Text = fmt.Sprintf(format, args...)
 	return a
 }

@@ -9,6 +9,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/ops/ticketops"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/wording"
 )
 
@@ -126,13 +127,33 @@ func (cc *commandContext) parseTagArgs(inv invocation, target *taggable) (*tagMa
 func (cc *commandContext) unknownTagAnswer(inv invocation, target *taggable, found tagMatch) Response {
 	if len(found.candidates) > 0 {
 		return cc.withList(newTagList(inv.cmd.name, inv.number(), found.candidates, target.applied),
-			cc.refusef(notDone, "%s is not a whole tag. These match:", quoted(found.unknown, 40)))
+			cc.refusef(notDone, "%s is not a whole tag. These match:", wording.Quoted(found.unknown, 40)))
 	}
 	list := cc.step("See the tags", "tags", inv.number())
 	if _, isNumber := parseNumber(found.unknown); isNumber {
 		return cc.refusef(notDone, "the last list has no tag %s.", found.unknown).withSteps(list)
 	}
-	return cc.refusef(notDone, "there is no tag %s%s.", quoted(found.unknown, 40), cc.inDepartment(target.department)).withSteps(list)
+	a := cc.refusef(notDone, "there is no tag %s%s.", wording.Quoted(found.unknown, 40), cc.inDepartment(target.department))
+	return a.withSteps(cc.proposeTagCorrection(inv, target.allowed, found.unknown)...).withSteps(list)
+}
+
+// proposeTagCorrection proposes inv again, with typo replaced by the only word of a tag that is one typo away.
+// It returns nil unless all of inv's tags are then known.
+func (cc *commandContext) proposeTagCorrection(inv invocation, tags []string, typo string) []NextStep {
+	near := slices.DeleteFunc(strings.Fields(foldName(strings.Join(tags, " "))), func(word string) bool {
+		return !wording.DiffersByOneTypo([]rune(foldName(typo)), []rune(word))
+	})
+	if len(slices.Compact(near)) != 1 || !slices.Contains(correctable, inv.cmd.name) || !cc.canPropose() {
+		return nil
+	}
+
+	inv.args = strings.Replace(inv.args, typo, near[0], 1)
+	if !canRepeat(inv.args) || !splitTags(inv.args, tags, nil).ok() {
+		return nil
+	}
+
+	step := cc.step("Correct it", inv.cmd.name, inv.number()).withArgs(inv.args)
+	return []NextStep{cc.proposeStep(step, proposal{label: cc.correctionLabel(inv), inv: inv})}
 }
 
 func addTags(cc *commandContext, inv invocation, target *taggable) Response {
@@ -162,11 +183,11 @@ func addTags(cc *commandContext, inv invocation, target *taggable) Response {
 	if response.Reply.Seq == 0 {
 		already = " already"
 	}
-	response = response.withText("%s is%s tagged %s.", wording.Capitalize(inv.chatOrTicket()), already, formatTags(found.tags))
+	response = response.withText("%s is%s tagged %s.", wording.Capitalize(inv.chatOrTicket()), already, stafftext.FormatTags(found.tags))
 
 	kept := slices.DeleteFunc(slices.Clone(target.applied), func(tag string) bool { return slices.Contains(found.tags, tag) })
 	if cc.rerun && len(kept) > 0 {
-		response.Text += " Editing a command doesn't undo it, so it is also still tagged " + formatTags(kept) + "."
+		response.Text += " Editing a command doesn't undo it, so it is also still tagged " + stafftext.FormatTags(kept) + "."
 		return response.withSteps(cc.step("Remove a tag", "untag", inv.number()))
 	}
 	return response
@@ -219,7 +240,7 @@ func listTags(cc *commandContext, inv invocation) Response {
 
 	on := ""
 	if len(target.applied) > 0 {
-		on = fmt.Sprintf("%s is tagged %s. ", wording.Capitalize(inv.chatOrTicket()), formatTags(target.applied))
+		on = fmt.Sprintf("%s is tagged %s. ", wording.Capitalize(inv.chatOrTicket()), stafftext.FormatTags(target.applied))
 	}
 
 	in := cc.inDepartment(target.department)
@@ -304,7 +325,7 @@ func (s *formView) tagField(required bool) Field {
 	// Tags that are already applied remain valid options, because staff may enter them out of
 	// habit.
 	if len(s.formChats) == 1 && len(s.formChats[0].Tags) > 0 {
-		label += " (already tagged " + formatTags(s.formChats[0].Tags) + ")"
+		label += " (already tagged " + stafftext.FormatTags(s.formChats[0].Tags) + ")"
 	}
 	return Field{Var: varTags, Label: label, Type: ListMulti, Options: tagOptions(names), Required: required}
 }

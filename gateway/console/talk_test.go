@@ -17,6 +17,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
+	"refdesk/gateway/stafftext"
 )
 
 // TestTalks runs the conversations of testdata/talks. A talk is who types what where, one doing a line:
@@ -24,7 +25,9 @@ import (
 //	sally: queue                        at the desk's bot
 //	sally@1: Good morning!              at chat 1's address; sally@t3 at ticket 3's
 //	sally@1 (late 5m): Good morning!    with a delay stamp; also (key K), (got N), (got all), (reply), (pasted), (id X), (typing),
+//	                                    (ring 1) in reply to the ring of chat 1,
 //	                                    (buttons) on a page, (line 2) at a fixed line's address, (line 2, unseen) before its chat was known
+//	sally@1 (device phone): !ok         from another device of the same session; (resend R) marks the copies of a message
 //	sally@1 (corrects X): Good day!     in place of the message with (id X); also (retracts X)
 //	Mia asks reference: How …?          a patron; "Mia is on URL" and "Mia has ADDRESS" before it say more
 //	Mia says 1: Thanks!   Mia leaves 1   Mia goes   Mia is back   Mia is here in 1
@@ -146,11 +149,12 @@ func (fakeFAQs) StaffFAQs(context.Context, desk.Actor, uint64, string) ([]desk.F
 	return nil, nil
 }
 
-// fakeAnswers suggests the same answers for every question that doesn't contain "nothing".
+// fakeAnswers suggests the same answers for every question that doesn't contain "nothing". At the bot, the
+// question must also be about renewing.
 type fakeAnswers []desk.SuggestedAnswer
 
 func (a fakeAnswers) Suggest(_ context.Context, _ desk.Actor, number uint64, question string) ([]desk.SuggestedAnswer, error) {
-	if strings.Contains(question, "nothing") {
+	if strings.Contains(question, "nothing") || (number == 0 && !strings.Contains(question, "renew")) {
 		return nil, nil
 	}
 	if number > 99 {
@@ -432,6 +436,9 @@ func (sr *scriptRunner) input(account string, at Conversation, options string) I
 			in.Typing = func(uint64) bool { return true }
 		case "reply":
 			in.Reply = true
+		case "ring":
+			in.Reply = true
+			in.ReplyTo.Ring, _ = strconv.ParseUint(value, 10, 64)
 		case "pasted":
 			in.Pasted = true
 		case "buttons", "corrects", "retracts": // see typed
@@ -443,6 +450,10 @@ func (sr *scriptRunner) input(account string, at Conversation, options string) I
 			in.Key.ID = value
 		case "id":
 			in.ID = value
+		case "resend":
+			in.Resend = value
+		case "device":
+			in.Device = value
 		case "got":
 			n, err := strconv.ParseUint(value, 10, 64)
 			if err != nil { // "got all"
@@ -471,6 +482,8 @@ func (sr *scriptRunner) typeMessage(account string, at Conversation, options, bo
 
 	for o := range strings.SplitSeq(options, ", ") {
 		switch name, id, _ := strings.Cut(o, " "); name {
+		case "buttons":
+			handle = sr.c.ForWeb().Handle
 		case "corrects":
 			handle = func(ctx context.Context, in Input) (Response, error) { return sr.c.Correct(ctx, in, id) }
 		case "retracts":
@@ -582,9 +595,9 @@ func (sr *scriptRunner) runRequest(account string, at Conversation, verb, rest s
 			}
 
 			all, err := r.ChatMessages(chat.Number, 0, 0)
-			text := RosterName(chat, d, account, PublicNames(r))
+			text := stafftext.RosterName(chat, d, account, stafftext.PublicNames(r))
 			if verb == "intro" {
-				text = Intro(r, account, chat, "", all, sr.s.Now())
+				text = stafftext.Intro(r, sr.c.Site(), account, chat, "", all, sr.s.Now())
 			}
 
 			fmt.Fprintf(sr.out, "  | %s\n", strings.ReplaceAll(text, "\n", "\n  | "))
@@ -614,7 +627,7 @@ func (sr *scriptRunner) ticketIntro(account string, number uint64) {
 		view := sr.c.ReadTicketView(r, account, ticket)
 		view.Entries = all
 		view.Chat = chat
-		fmt.Fprintf(sr.out, "  | %s\n", strings.ReplaceAll(TicketIntro(view, PublicNames(r)), "\n", "\n  | "))
+		fmt.Fprintf(sr.out, "  | %s\n", strings.ReplaceAll(stafftext.TicketIntro(view, stafftext.PublicNames(r)), "\n", "\n  | "))
 		return err
 	})
 }
@@ -712,7 +725,7 @@ func (sr *scriptRunner) printEventFor(account string, e desk.Event, named bool) 
 				return err
 			}
 
-			ring, err := ReadRing(r, account, chat, sr.s.Now())
+			ring, err := stafftext.ReadRing(r, account, chat, sr.s.Now())
 			fmt.Fprintf(sr.out, "  %s is rung: %s\n", account, strings.ReplaceAll(ring.ForXMPP(), "\n", "\n    | "))
 			return err
 		case e.Kind == desk.ChatMessagePosted && named && e.Staff != account:
@@ -720,7 +733,7 @@ func (sr *scriptRunner) printEventFor(account string, e desk.Event, named bool) 
 			if err != nil {
 				return err
 			}
-			fmt.Fprintf(sr.out, "  %s@%d gets: %s\n", account, e.Chat, FormatChatMessage(r, account, m))
+			fmt.Fprintf(sr.out, "  %s@%d gets: %s\n", account, e.Chat, stafftext.FormatChatMessage(r, account, m))
 		}
 
 		if e.Kind == desk.EntryAdded && named && e.Staff != account && e.N == 0 {
@@ -728,7 +741,7 @@ func (sr *scriptRunner) printEventFor(account string, e desk.Event, named bool) 
 			if err != nil {
 				return err
 			}
-			if text := EntryText(r, account, x); text != "" {
+			if text := stafftext.EntryText(r, account, x); text != "" {
 				fmt.Fprintf(sr.out, "  %s@t%d gets: %s\n", account, e.Ticket, strings.ReplaceAll(text, "\n", "\n    | "))
 			}
 		}
@@ -741,7 +754,7 @@ func (sr *scriptRunner) printEventFor(account string, e desk.Event, named bool) 
 			fmt.Fprintf(sr.out, "  %s gets of %s: %s\n", account, m.From, m.Body)
 		}
 
-		if text, ok := EventForXMPP(r, account, e); ok {
+		if text := stafftext.EventForXMPP(r, account, e).Text; text != "" {
 			fmt.Fprintf(sr.out, "  %s is told: %s\n", account, strings.ReplaceAll(text, "\n", "\n    | "))
 		}
 		return nil

@@ -11,6 +11,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/gateway/ops/audience"
 	"refdesk/gateway/ops/ticketops"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/wording"
 )
 
@@ -63,10 +64,10 @@ func ticketFields(s *formView) []Field {
 			// A value would be copied to the chat, whose patron may be a different person.
 			hint := "leave empty for the ticket's"
 			if to.Email != "" {
-				hint += ": " + inline(to.Email, 254)
+				hint += ": " + wording.Inline(to.Email, 254)
 			}
 			if to.Proposed {
-				hint += "; " + inline(s.chat.Email, 254) + " awaits approval"
+				hint += "; " + wording.Inline(s.chat.Email, 254) + " awaits approval"
 			}
 			address.Label += " (" + hint + ")"
 		} else if s.chat.Email != "" {
@@ -271,7 +272,7 @@ func createTicket(cc *commandContext, inv invocation) Response {
 	if !ok {
 		response.Unsent = inv.answer
 		if inv.fromForm && response.Refused != nil && response.Refused.Field == desk.FieldEmail {
-			response.Text = refusal(notCreated, emailProblem(inv.email))
+			response = response.withText("%s", emailProblem(inv.email)).asRefused(notCreated)
 			response.Field = varAddress
 		}
 		return response
@@ -295,7 +296,8 @@ func createTicket(cc *commandContext, inv invocation) Response {
 			response.Text = fmt.Sprintf("No ticket yet: chat %d has no email address, and the patron has left. "+
 				"It is created once you or they add one.", inv.chat)
 		}
-		response = response.withSteps(cc.typedEmailSteps(inv.chat)...)
+		cc.waitApplied(response.Reply)
+		response = response.withSteps(cc.proposeTypedEmail(inv.chat)...)
 	case response.Reply.Value == desk.ResultExists:
 		changes := ""
 		if trainee {
@@ -320,7 +322,7 @@ func createTicket(cc *commandContext, inv invocation) Response {
 		whose := ""
 		ticket, d := cc.ticket(number)
 		if d != nil && x.Department != "" {
-			whose = " for " + departmentName(d, d.ID)
+			whose = " for " + stafftext.DepartmentName(d, d.ID)
 		}
 
 		response.Text = fmt.Sprintf("Chat %d is now ticket %d%s.%s", inv.chat, number, whose, hint)
@@ -400,7 +402,7 @@ func (cc *commandContext) outOfOfficeNotice(account string, ticket uint64) strin
 // new-ticket form.
 func emailProblem(input string) string {
 	if input != "" {
-		return quoted(input, 80) + " is not an email address."
+		return wording.Quoted(input, 80) + " is not an email address."
 	}
 	return "enter the patron's email address to send your reply, or leave the reply blank and they will be asked for one."
 }
@@ -411,7 +413,7 @@ func (cc *commandContext) ticketAddressHint(ticket uint64) string {
 	if ticket == cc.in.Conversation.Ticket || cc.opts.TicketAddress == nil || !cc.canOpenTicket(nil) {
 		return ""
 	}
-	return fmt.Sprintf(" Open %s to answer it.", jidLink(cc.opts.TicketAddress(ticket)))
+	return fmt.Sprintf(" Open %s to answer it.", wording.JIDLink(cc.opts.TicketAddress(ticket)))
 }
 
 // parseTicketArgs parses "[DEPARTMENT] [ADDRESS] [SUBJECT]". In a chat, a department's name without #
@@ -429,7 +431,7 @@ func (cc *commandContext) parseTicketArgs(inv invocation) (x *ticketops.NewTicke
 		return nil, departmentMatchProblem(m) + "."
 	}
 
-	if first, more := cutWord(rest); isEmailAddress(first) {
+	if first, more := wording.CutWord(rest); isEmailAddress(first) {
 		x.Email = strings.Trim(first, "<>,;.")
 		rest = more
 	}
@@ -444,7 +446,7 @@ func (cc *commandContext) parseTicketArgs(inv invocation) (x *ticketops.NewTicke
 // emptyOrEmail reports whether text is empty or starts with an email address. A department name
 // followed by such text can't be the start of a subject.
 func emptyOrEmail(text string) bool {
-	first, _ := cutWord(text)
+	first, _ := wording.CutWord(text)
 	return first == "" || isEmailAddress(first)
 }
 
@@ -473,13 +475,13 @@ func (cc *commandContext) setTicketField(inv invocation, field, value string) Re
 			value = result.Ticket.Subject
 		}
 		return cc.outcomeOrFail(inv, result.Reply, err, failure).
-			withText("Subject of ticket %d is now %s", inv.ticket, withFullStop(value))
+			withText("Subject of ticket %d is now %s", inv.ticket, wording.WithFullStop(value))
 	case "status", "state":
 		state := desk.TicketState(strings.ToLower(trimFullStop(value)))
-		if string(state) == statusText(desk.TicketPending) || state == "waiting" {
+		if string(state) == stafftext.StatusText(desk.TicketPending) || state == "waiting" {
 			state = desk.TicketPending
 		}
-		return cc.setTicketState(inv, state, failure, "Status of ticket %d is now %s.", inv.ticket, statusText(state))
+		return cc.setTicketState(inv, state, failure, "Status of ticket %d is now %s.", inv.ticket, stafftext.StatusText(state))
 	}
 	return cc.setField(inv, field, value)
 }
@@ -525,5 +527,5 @@ func (cc *commandContext) showTicket(inv invocation) Response {
 	if ticket.Number == cc.in.Conversation.Ticket {
 		return response
 	}
-	return response.withLink("Answer it", jidLink(cc.opts.TicketAddress(ticket.Number)))
+	return response.withLink("Answer it", wording.JIDLink(cc.opts.TicketAddress(ticket.Number)))
 }

@@ -4,6 +4,7 @@ package console
 
 import (
 	"refdesk/cluster/desk"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/wording"
 )
 
@@ -14,7 +15,7 @@ func (cc *commandContext) withStatusAfterReply(response Response, number uint64)
 		return response
 	}
 
-	status := statusText(ticket.List())
+	status := stafftext.StatusText(ticket.List())
 	if teams := get(cc, func(r desk.Reader) string { return wording.AwaitedTeams(r, ticket) }); teams != "" && ticket.List() == desk.TicketOpen {
 		status += ", waiting for " + teams
 	}
@@ -28,6 +29,3 @@ func (cc *commandContext) withStatusAfterReply(response Response, number uint64)
 	}
 	return response
 }
-
-// answerCheckSteps are the responses in a ticket that asks whether it was answered.
-var answerCheckSteps = []NextStep{{Label: "Keep it open", Command: "!reopen"}, {Label: "Close it, if it was answered", Command: "!close"}}

@@ -63,7 +63,7 @@ func assignTicket(cc *commandContext, inv invocation) Response {
 	if n, isNumber := parseNumber(strings.Trim(m.word, "#,")); isNumber {
 		if other, _ := cc.ticket(uint64(n)); other != nil {
 			inv.args = fmt.Sprint(inv.ticket, " ", inv.args)
-			return cc.askForNumberFirst(inv).withText("%s", refusal(notAssigned, "only !assign at the bot takes several tickets."))
+			return cc.askForNumberFirst(inv).withText("only !assign at the bot takes several tickets.").asRefused(notAssigned)
 		}
 	}
 	return cc.unknownAssignee(m)
@@ -75,7 +75,7 @@ func (cc *commandContext) unknownAssignee(m recipient) Response {
 
 // resolveAssignee is like resolveRecipient, but also accepts "me".
 func (cc *commandContext) resolveAssignee(s *snapshot, inv invocation) recipient {
-	if first, more := cutWord(inv.args); len(inv.items) == 0 && normalizeWord(first) == "me" {
+	if first, more := wording.CutWord(inv.args); len(inv.items) == 0 && wording.NormalizeWord(first) == "me" {
 		return recipient{staff: cc.sender(), rest: more}
 	}
 	return cc.resolveRecipient(s, inv)
@@ -103,6 +103,7 @@ func (cc *commandContext) assignTo(s *snapshot, inv invocation, m recipient, ste
 	}
 
 	result, err := cc.ticketOps().ApplyStep(cc.ctx, step, inv.ticket, ticketops.Assign(x))
+	cc.rememberChange(result)
 	response, ok := cc.outcome(inv, result.Reply, err, notAssigned)
 	if !ok {
 		return response
@@ -136,12 +137,12 @@ func (cc *commandContext) severalToAssign(inv invocation) (numbers []int, rest s
 // cutNumbers splits a list such as "57, #58 and 60" off the start of text.
 func cutNumbers(text string) (numbers []int, rest string) {
 	for {
-		word, more := cutWord(text)
+		word, more := wording.CutWord(text)
 		if strings.EqualFold(word, "and") {
-			word, more = cutWord(more)
+			word, more = wording.CutWord(more)
 		}
 
-		found, ok := parseNumbers(strings.ReplaceAll(normalizeWord(word), "#", " "))
+		found, ok := parseNumbers(strings.ReplaceAll(wording.NormalizeWord(word), "#", " "))
 		if !ok || (len(found) == 0 && word != ",") {
 			return numbers, text
 		}
@@ -154,7 +155,7 @@ func cutNumbers(text string) (numbers []int, rest string) {
 // own, and continues after a refusal.
 func (cc *commandContext) assignSeveral(inv invocation, numbers []int) Response {
 	if why := cc.checkAllowed(inv); why != "" || cc.err != nil {
-		return cc.answerf("%s", why)
+		return cc.refusef(notDone, "%s", why)
 	}
 
 	cc.typed = nil // advice would be about the first ticket only
@@ -179,9 +180,10 @@ func (cc *commandContext) assignSeveral(inv invocation, numbers []int) Response 
 			continue
 		}
 
-		line := cc.assignTo(s, one, m, fmt.Sprint("assign ", one.ticket)).Text
-		if why, refused := strings.CutPrefix(line, refusal(notAssigned, "")); refused {
-			line = fmt.Sprintf("Ticket %d was not assigned: %s", one.ticket, why)
+		a := cc.assignTo(s, one, m, fmt.Sprint("assign ", one.ticket))
+		line := a.Text
+		if a.Outcome == OutcomeRefused {
+			line = fmt.Sprintf("Ticket %d was not assigned: %s", one.ticket, a.Text)
 		}
 		if one.ticket != uint64(n) { // a chat, or a merged ticket
 			line = fmt.Sprintf("%d: %s", n, line)
@@ -189,10 +191,11 @@ func (cc *commandContext) assignSeveral(inv invocation, numbers []int) Response 
 		lines = append(lines, line)
 	}
 
+	a := Response{Text: strings.Join(lines, "\n"), Command: inv.cmd.name}
 	if !cc.proposed {
-		lines = slices.Insert(lines, 0, refusal(notAssigned, "none of these tickets."))
+		return a.withText("none of these tickets.\n%s", a.Text).asRefused(notAssigned)
 	}
-	return Response{Text: strings.Join(lines, "\n"), Command: inv.cmd.name}
+	return a
 }
 
 // askForAssignee answers an !assign of several tickets whose name is missing, unknown or ambiguous.

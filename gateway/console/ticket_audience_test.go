@@ -31,7 +31,7 @@ func TestReplacingDraftText(t *testing.T) {
 		{refused + "; sally@t2: !undo; sally@t2: Follow @ben; sally@t2: !1; sally@t2: !send", `Sending "Follow @ben"`},
 		{"sally@t2: Bye; " + refused, "anyway, edit the draft on the staff pages"},
 		{unsent, "remove it, or edit it on the staff pages"},
-		{unsent + "; sally@t2: !undo; sally@t2: Hi; sally@t2: !send", `Sending "Hi"`},
+		{unsent + "; sally@t2: !undo; sally@t2: !ok; sally@t2: Hi; sally@t2: !send", `Sending "Hi"`},
 	} {
 		newScriptRunner(t).assertTalk(openChatAndTicket+"sally@t2 (id a): Hello; "+tc.script, tc.want)
 	}

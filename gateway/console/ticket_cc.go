@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/wording"
 )
 
 const notChanged = "Not changed"
@@ -39,10 +40,10 @@ func chooseRecipients(cc *commandContext, inv invocation) Response {
 	unchanged := "Your draft still goes to " + cc.recipientsText(ticket, who.To) + "."
 	switch {
 	case unknown != "" && !isEmailAddress(unknown):
-		return cc.refusef(notChanged, "%s is not an email address. %s", quoted(unknown, 254), unchanged)
+		return cc.refusef(notChanged, "%s is not an email address. %s", wording.Quoted(unknown, 254), unchanged)
 	case unknown != "":
 		return cc.refusef(notChanged, "%s is not on this ticket. %s Add new people on its page%s",
-			inline(unknown, 254), unchanged, cc.pageLink(ticketPath(ticket.Number)))
+			wording.Inline(unknown, 254), unchanged, cc.pageLink(ticketPath(ticket.Number)))
 	case len(to) == 0:
 		return cc.refusef(notChanged, "your draft needs at least one recipient.")
 	}
@@ -118,7 +119,7 @@ func (cc *commandContext) listParticipants(ticket *desk.Ticket) Response {
 		}
 
 		if line != "" {
-			text += "\n" + inline(line, 2*maxRemarkRunes)
+			text += "\n" + wording.Inline(line, 2*maxRemarkRunes)
 		}
 	}
 

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/wording"
 )
 
@@ -52,9 +53,9 @@ func (cc *commandContext) askAboutRefusedInput(inv invocation, ticket *desk.Tick
 		return a, asked
 	}
 
-	send := cc.step("Send it to "+addressList(cc.draftRecipients(ticket)), "send", inv.ticket)
+	send := cc.step("Send it to "+stafftext.AddressList(cc.draftRecipients(ticket)), "send", inv.ticket)
 	send.Command += inv.typedArgs()
-	a = cc.refusef(notSent, "%s Here it is:\n%s", asClause(strings.TrimSpace(warning)), wording.Truncate(d.Text(), maxShownDraftRunes))
+	a = cc.refusef(notSent, "%s Here it is:\n%s", asClause(strings.TrimSpace(warning)), wording.Truncate(d.Text(), stafftext.MaxShownDraftRunes))
 	return a.withSteps(send, cc.step("Choose recipients", "cc", inv.ticket)), true
 }
 

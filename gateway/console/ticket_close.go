@@ -10,6 +10,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/ops/ticketops"
+	"refdesk/gateway/stafftext"
 )
 
 // closeTicket tags and closes a ticket.
@@ -139,7 +140,7 @@ func (cc *commandContext) unreadQuestions(number uint64) (texts []string, seen d
 
 		for _, e := range r.EntriesSince(ticket, e.Seq-1) {
 			if e.From == desk.FromPatron {
-				texts = append(texts, EntryText(r, cc.me(), e))
+				texts = append(texts, stafftext.EntryText(r, cc.me(), e))
 			}
 		}
 		return nil

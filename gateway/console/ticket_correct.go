@@ -29,19 +29,19 @@ func (cc *commandContext) correctDraft(ids []string) Response {
 	case line != 0:
 		return cc.withRemainingFiles(cc.correctDraftLine(ticket, id, line, p), ticket, files)
 	case len(files) > 0:
-		return cc.withRemainingFiles(cc.rejectEdit(desk.Invalid, refusal(notCorrected, "an edit can't replace a file."), ""), ticket, files)
+		return cc.withRemainingFiles(cc.rejectEdit(desk.Invalid, notCorrected, "an edit can't replace a file.", ""), ticket, files)
 	case p.kind != kindCommand:
 		return cc.notInDraft(ticket, notCorrected)
 	case p.cmd.name == "cc":
 		cc.recordRefusedCc(ticket)
 	case p.cmd.name == "forward":
 		const why = "an edit doesn't change a forward. If its recipient is wrong, close it in its own window."
-		return cc.rejectEdit(desk.NotFound, refusal(notCorrected, why), "").
+		return cc.rejectEdit(desk.NotFound, notCorrected, why, "").
 			withSteps(cc.formStep("Start a new one", "forward", ticket, "EMAIL TEXT"))
 	}
 
 	const why = "here, an edit neither runs a command nor undoes the original. Please send it as a new message."
-	a := cc.rejectEdit(desk.NotFound, refusal(notCorrected, why), "")
+	a := cc.rejectEdit(desk.NotFound, notCorrected, why, "")
 	if held, _ := cc.pendingReply(ticket); held != nil {
 		a = a.withSteps(cc.step("Unsend the email that is about to go", "undo", ticket))
 	}
@@ -70,7 +70,7 @@ func writesDraft(p parsedInput) bool {
 
 // draftText classifies the argument of such a command.
 func draftText(args string) parsedInput {
-	text := strings.TrimRightFunc(args, isInvisible)
+	text := strings.TrimRightFunc(args, wording.IsInvisible)
 	if text == "" {
 		return parsedInput{kind: kindEmpty}
 	}
@@ -100,8 +100,8 @@ func (cc *commandContext) correctDraftCommand(p parsedInput, o originalMessage, 
 	}
 	for _, d := range get(cc, func(r desk.Reader) []*desk.Draft { return r.Drafts(0) }) {
 		if _, line := cc.draftLine(d.Ticket, ids); line != 0 {
-			why := refusal(notCorrected, fmt.Sprintf("an edit can't move text. It is still in your draft in ticket %d.", d.Ticket))
-			return cc.rejectEdit(desk.Conflict, why, "").withSteps(cc.step("See it", "reply", d.Ticket)), true
+			why := fmt.Sprintf("an edit can't move text. It is still in your draft in ticket %d.", d.Ticket)
+			return cc.rejectEdit(desk.Conflict, notCorrected, why, "").withSteps(cc.step("See it", "reply", d.Ticket)), true
 		}
 	}
 
@@ -127,9 +127,9 @@ func (cc *commandContext) correctDraftLine(ticket uint64, id string, line int, p
 		why = "please send the file as a separate message."
 	}
 	if why != "" {
-		a := cc.rejectEdit(desk.Invalid, refusal(notCorrected, why+" Your draft still has the old text."), "")
+		a := cc.rejectEdit(desk.Invalid, notCorrected, why+" Your draft still has the old text.", "")
 		if why == p.colleagueReason {
-			a.Text += " To use the new text anyway, " + cc.howToReplace(ticket, line)
+			a = cc.withHowToReplace(a, ticket, line)
 		}
 		return a.withSteps(cc.step("See it", "reply", ticket))
 	}
@@ -138,16 +138,21 @@ func (cc *commandContext) correctDraftLine(ticket uint64, id string, line int, p
 	return a.withText("Corrected line %d of your draft.%s", line, cc.placeholderNotice(ticket, p.text))
 }
 
-// howToReplace returns a clause that says how to replace a draft's line without a correction. It names
+// withHowToReplace adds a sentence that says how to replace a draft's line without a correction. It names
 // !undo only if that would remove this line.
-func (cc *commandContext) howToReplace(ticket uint64, line int) string {
+func (cc *commandContext) withHowToReplace(a Response, ticket uint64, line int) Response {
+	a.Text += " To use the new text anyway, "
 	_, d := cc.draft(ticket)
 	pending, _ := cc.pendingReply(ticket)
 	undoRemovesIt := d != nil && line == len(d.Lines) && len(d.Options.Files) == 0 && pending == nil
 	if undoRemovesIt {
-		return "remove the old with " + cc.syntax("undo", ticket) + ", then send the new as a separate message."
+		cc.offersUndo = true
+		a.Text += "remove the old with " + cc.syntax("undo", ticket) + ", then send the new as a separate message."
+		return a
 	}
-	return "edit the draft on the staff pages."
+
+	a.Text += "edit the draft on the staff pages."
+	return cc.withPage(a, 0, ticket)
 }
 
 // retractDraft removes the line and files that the message with one of these ids added to the draft.
@@ -195,7 +200,7 @@ func (cc *commandContext) changeDraft(ticket uint64, id, text string) Response {
 // was already sent, was edited in the web UI, or was never part of it. The desk keeps no message IDs
 // for any of these, so the answer covers each case that is possible in the ticket.
 func (cc *commandContext) notInDraft(number uint64, marker string) Response {
-	a := cc.rejectEdit(desk.NotFound, refusal(marker, "that message isn't in your draft."), "")
+	a := cc.rejectEdit(desk.NotFound, marker, "that message isn't in your draft.", "")
 	ticket, d := cc.draft(number)
 	held, _ := cc.pendingReply(number)
 	sent := ticket != nil && len(cc.recentReplies(ticket)) > 0
@@ -205,9 +210,9 @@ func (cc *commandContext) notInDraft(number uint64, marker string) Response {
 		a.Text += fmt.Sprintf(" Your %s is about to be sent unchanged.", wording.MessageNoun(ticket))
 		a = a.withSteps(cc.step("Unsend it", "undo", number))
 	case d != nil && hasUnlinkedParts(d):
-		a.Text = refusal(marker, "the desk can't match that message to your draft. "+
-			"If your draft has the old text or file, remove it, or edit it on the staff pages.")
-		a = a.withSteps(cc.step("See it", "reply", number))
+		a.Text = "the desk can't match that message to your draft. " +
+			"If your draft has the old text or file, remove it, or edit it on the staff pages."
+		a = cc.withPage(a, 0, number).withSteps(cc.step("See it", "reply", number))
 	case sent:
 		a.Text += " What has been sent can't be recalled."
 		a = a.withSteps(cc.step("Remove a message or file from the ticket", "redact", number))
@@ -223,19 +228,13 @@ func hasUnlinkedParts(d *desk.Draft) bool {
 // withRemainingNote says that a refused edit has not removed a note, if the sender has a recent one in the
 // ticket.
 func (cc *commandContext) withRemainingNote(a Response, number uint64) Response {
-	ticket, _ := cc.ticket(number)
-	hasNote := ticket != nil && get(cc, func(r desk.Reader) bool {
-		return slices.ContainsFunc(r.Thread(ticket, desk.PageRequest{Limit: redactEntries}).Rows, func(e *desk.TicketEntry) bool {
-			return e.Kind == desk.EntryNote && e.By == cc.me()
-		})
-	})
-	if !hasNote {
+	if !cc.hasNoteSince(number, 0) {
 		return a
 	}
 
 	a.Text += " If it was a note, it is still in the ticket."
 	redact := cc.step("Remove a note", "redact", number)
-	if slices.ContainsFunc(a.Next, func(s NextStep) bool { return s.Command == redact.Command }) {
+	if hasStep(a, redact) {
 		return a
 	}
 	return a.withSteps(redact)

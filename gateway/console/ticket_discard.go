@@ -10,7 +10,7 @@ import (
 
 // isUndoDraft reports whether the command is "!undo draft", which never undoes anything else.
 func isUndoDraft(inv invocation) bool {
-	return inv.cmd.name == "undo" && normalizeWord(inv.args) == "draft"
+	return inv.cmd.name == "undo" && wording.NormalizeWord(inv.args) == "draft"
 }
 
 func (cc *commandContext) discardStep(label string, ticket uint64) NextStep {

@@ -30,7 +30,7 @@ func TestUndoDraft(t *testing.T) {
 		forward + "sally@t3: !undo draft":                                   `"Can you check?"`,
 		forward + "sally@t3: !send; sally@t3: !undo; sally@t3: !undo draft": `"Can you check?"`,
 		forward + discard: "at the bot: !undo 3 draft",
-		forward + draft + "sally@t3: !undo draft; sally@t2: !reply": "Upstairs.",
+		forward + draft + "sally@t2: !1; sally@t3: !undo draft; sally@t2: !reply": "Upstairs.",
 	})
 }
 

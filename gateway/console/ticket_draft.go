@@ -10,6 +10,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/ops/ticketops"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/wording"
 )
 
@@ -17,6 +18,11 @@ var draftFields = staticFields(Field{Var: varText, Label: "Text", Type: TextMult
 
 // addToDraft adds what was typed in a ticket to the sender's draft.
 func (cc *commandContext) addToDraft(ticket uint64, text string) Response {
+	return cc.addToDraftWithStatus(ticket, text, "")
+}
+
+// addToDraftWithStatus is addToDraft for a saved reply with a desk.SavedReply.Status.
+func (cc *commandContext) addToDraftWithStatus(ticket uint64, text string, status desk.TicketState) Response {
 	if tooLong := tooLongReason(text); tooLong != "" {
 		cc.countOmitted(ticket, 1)
 		return cc.refusef(notAdded, "%s. Please split it.", tooLong)
@@ -24,7 +30,7 @@ func (cc *commandContext) addToDraft(ticket uint64, text string) Response {
 
 	inv := invocation{cmd: cc.grammar.byName["reply"], ticket: ticket}
 	record, before := cc.draft(ticket)
-	result, attached, err := cc.appendToDraft("", ticket, text)
+	result, attached, err := cc.appendToDraft("", ticket, text, status)
 	response, ok := cc.outcome(inv, result, err, notAdded)
 	response.Command = ""
 	if !ok {
@@ -47,22 +53,15 @@ func (cc *commandContext) addToDraft(ticket uint64, text string) Response {
 
 	response = cc.withNewRecipients(response.withText("Draft"), ticket, before, length)
 	if result.MessageNumber == 1 {
-		response.Text += signatureNotice(record)
+		response.Text += stafftext.SignatureNotice(record)
 	}
 
 	response.Text += cc.placeholderNotice(ticket, text)
 	if record != nil && (before == nil || !desk.SameAddresses(before.To, cc.draftRecipients(record))) {
 		response.Text += cc.untickedNotice(record)
 	}
+	response = cc.withOffCampusDraft(response, ticket)
 	return cc.withRecipientWarnings(response, ticket).withSteps(cc.sendStep("Send it", ticket))
-}
-
-// signatureNotice keeps staff from signing an email themselves. It returns "" for SMS.
-func signatureNotice(ticket *desk.Ticket) string {
-	if ticket == nil || ticket.BySMS() {
-		return ""
-	}
-	return " Your signature will be added."
 }
 
 // withNewRecipients ends a's sentence about a draft with its recipients and then suffix. It omits the
@@ -78,19 +77,19 @@ func (cc *commandContext) withNewRecipients(a Response, number uint64, before *d
 	return cc.withAddressWarnings(a, ticket).withWarning(strings.TrimSpace(cc.proposalNotice(ticket)))
 }
 
-// withAddressWarnings adds a ticket's addressWarnings, and the steps for the addresses that they suggest.
+// withAddressWarnings adds a ticket's stafftext.AddressWarnings, and the steps for the addresses that they suggest.
 func (cc *commandContext) withAddressWarnings(a Response, ticket *desk.Ticket) Response {
-	text, suggested := addressWarnings(ticket)
+	text, suggested := stafftext.AddressWarnings(ticket)
 	a.Text += text
 	for _, address := range suggested {
-		a = a.withSteps(cc.step(useAddressLabel, "email", ticket.Number).withArgs(address))
+		a = a.withSteps(cc.step(stafftext.UseAddressLabel, "email", ticket.Number).withArgs(address))
 	}
 	return a
 }
 
 // draftReply appends text to the sender's draft or, without text, shows the draft.
 func draftReply(cc *commandContext, inv invocation) Response {
-	if text := strings.TrimRightFunc(inv.args, isInvisible); text != "" {
+	if text := strings.TrimRightFunc(inv.args, wording.IsInvisible); text != "" {
 		return cc.addToDraft(inv.ticket, text)
 	}
 
@@ -111,7 +110,8 @@ func draftReply(cc *commandContext, inv invocation) Response {
 		undo.Label = "Unsend your previous " + wording.MessageNoun(ticket)
 	}
 
-	response := cc.answerf("Your draft to %s:\n%s", cc.confirmRecipients(ticket, d), wording.Truncate(d.Text(), maxShownDraftRunes))
+	response := cc.answerf("Your draft to %s:\n%s", cc.confirmRecipients(ticket, d), wording.Truncate(d.Text(), stafftext.MaxShownDraftRunes))
+	response = cc.withOffCampusDraft(response, inv.ticket)
 	return cc.withRecipientWarnings(response, inv.ticket).withSteps(cc.sendStep("Send it", inv.ticket), undo)
 }
 
@@ -122,21 +122,16 @@ func (cc *commandContext) confirmRecipients(ticket *desk.Ticket, d *desk.Draft) 
 	if len(to) > 0 && (!desk.SameAddresses(d.To, to) || d.NeedsReview(cc.in.Actor.Session)) {
 		_ = cc.ticketOps().ConfirmDraft(cc.ctx, d, to) // after a refusal, !send asks again
 	}
-	return cc.recipientsText(ticket, to) + cc.draftOptionsText(d)
+	return cc.recipientsText(ticket, to) + cc.draftOptionsText(ticket, d)
 }
 
 // draftOptionsText returns a clause, with a leading comma, about a draft's files and options, or "".
-func (cc *commandContext) draftOptionsText(d *desk.Draft) (text string) {
-	var extras []string
-	for _, id := range d.Options.Files {
-		if f := cc.upload(id); f != nil {
-			extras = append(extras, inline(f.Name, 120))
-		}
-	}
+func (cc *commandContext) draftOptionsText(ticket *desk.Ticket, d *desk.Draft) (text string) {
+	extras := cc.draftFileLabels(ticket, d)
 	if d.Options.Quote.Entry.Entry != 0 {
 		extras = append(extras, "a quote of their message")
 	}
-	if d.Options.State == desk.TicketClosed {
+	if ticket, _ := cc.ticket(d.Ticket); ticket != nil && cc.draftStatus(ticket, d) == desk.TicketClosed {
 		extras = append(extras, "the status Closed")
 	}
 
@@ -201,11 +196,13 @@ func sendDraft(cc *commandContext, inv invocation) Response {
 	files := cc.attachmentsText(ticket, d) // now, since sending changes what a forward has left to carry
 	result, err := cc.ticketOps().SendDraft(cc.ctx, inv.ticket, options.noQuote, options.to)
 	if own, ok := errors.AsType[*ticketops.OwnAddressError](err); ok {
-		return cc.refusef(notSent, "%s is one of this desk's own addresses. Please remove it on the staff pages.", inline(own.Address, 254))
+		a := cc.refusef(notSent, "%s is one of this desk's own addresses. Please remove it on the staff pages.", wording.Inline(own.Address, 254))
+		return cc.withPage(a, 0, inv.ticket)
 	}
 	if errors.Is(err, ticketops.ErrDoubtfulPatron) {
-		return cc.refusef(notSent, "someone else may be posing as %s. Please check the email on the staff pages first.",
-			inline(ticket.Email, 254)).withSteps(cc.step("Send your reply to the patron afterwards", "send", inv.ticket))
+		a := cc.refusef(notSent, "someone else may be posing as %s. Please check the email on the staff pages first.",
+			wording.Inline(ticket.Email, 254)).withSteps(cc.step("Send your reply to the patron afterwards", "send", inv.ticket))
+		return cc.withPage(a, 0, inv.ticket)
 	}
 
 	response, ok := cc.outcome(inv, result, err, notSent)
@@ -214,11 +211,11 @@ func sendDraft(cc *commandContext, inv invocation) Response {
 	case e != nil && e.Code == desk.NewerMessage:
 		return cc.showNewer(inv, response)
 	case e != nil && e.Code == desk.Conflict && e.Field == desk.FieldRecipients && d != nil:
-		response.Text = refusal(notSent, fmt.Sprintf("please check the recipients. Your draft to %s:\n%s",
-			cc.confirmRecipients(ticket, d), wording.Truncate(d.Text(), maxShownDraftRunes)))
+		response = response.withText("please check the recipients. Your draft to %s:\n%s",
+			cc.confirmRecipients(ticket, d), wording.Truncate(d.Text(), stafftext.MaxShownDraftRunes)).asRefused(notSent)
 		response.Next = nil
 
-		send := cc.step("Send it to "+addressList(to), "send", inv.ticket)
+		send := cc.step("Send it to "+stafftext.AddressList(to), "send", inv.ticket)
 		return cc.withRecipientWarnings(response, inv.ticket).withSteps(send)
 	default:
 		return response
@@ -227,7 +224,7 @@ func sendDraft(cc *commandContext, inv invocation) Response {
 	what := "your " + wording.MessageNoun(ticket)
 	if d != nil {
 		what = firstLine(d.Text(), 60)
-		if n := len(splitLines(d.Text())); n > 1 {
+		if n := len(wording.SplitLines(d.Text())); n > 1 {
 			what += " (" + wording.Count(n, "line") + ")"
 		}
 	}
@@ -273,20 +270,20 @@ func (cc *commandContext) draftRecipients(ticket *desk.Ticket) []string {
 	})
 }
 
-// recipientsText is formatMergedRecipients for a reply in ticket.
+// recipientsText is stafftext.FormatMergedRecipients for a reply in ticket.
 func (cc *commandContext) recipientsText(ticket *desk.Ticket, to []string) string {
 	if _, d := cc.draft(ticket.Number); len(to) == 0 && cc.needsRecipients(ticket, d) {
 		return "no one until you choose"
 	}
-	return get(cc, func(r desk.Reader) string { return formatMergedRecipients(to, r.Correspondents(ticket)) })
+	return get(cc, func(r desk.Reader) string { return stafftext.FormatMergedRecipients(to, r.Correspondents(ticket)) })
 }
 
 // firstLine returns the first line of a text, in quotes.
 func firstLine(text string, n int) string {
-	for _, l := range splitLines(text) {
+	for _, l := range wording.SplitLines(text) {
 		l = wording.OneLine(l)
 		if l != "" {
-			return quoted(l, n)
+			return wording.Quoted(l, n)
 		}
 	}
 	return `""`
@@ -339,17 +336,15 @@ func undoMail(cc *commandContext, inv invocation) Response {
 		return cc.undoDraft(inv)
 	case isUndoDraft(inv):
 		return cc.discardDraft(inv)
-	case ticket != nil && !isUndoSend(inv) && cc.otherAction(inv.ticket) != "":
-		return cc.refuseUndoOf(cc.otherAction(inv.ticket), ticket)
 	case held != nil:
 	case !justSent && isUndoSend(inv):
-		return cc.answerf(noEmailToUndo)
+		return cc.refuseWithoutEmail()
 	case !justSent:
 		return cc.undoDraft(inv)
 	case d == nil:
-		return cc.refusef("Not undone", "your %s has already been sent.", noun)
+		return cc.refusef(notUndone, "your %s has already been sent.", noun)
 	default:
-		return cc.withList(cc.removalList(inv, d), cc.refusef("Not undone", "your %s has already been sent. You can still change your new draft:", noun))
+		return cc.withList(cc.removalList(inv, d), cc.refusef(notUndone, "your %s has already been sent. You can still change your new draft:", noun))
 	}
 
 	return cc.unsend(inv, held, noun)
@@ -358,9 +353,10 @@ func undoMail(cc *commandContext, inv invocation) Response {
 // unsend cancels a pending reply, which the answer calls noun.
 func (cc *commandContext) unsend(inv invocation, held *desk.TicketEntry, noun string) Response {
 	result, err := cc.ticketOps().Unsend(cc.ctx, held.Ticket, held.N)
-	response := cc.outcomeOrFail(inv, result, err, "Not undone")
+	response := cc.outcomeOrFail(inv, result, err, notUndone)
 	if result.Value == desk.UndoneForward {
-		return response.withText("Your forward was cancelled. It is a draft again on the staff page of ticket %d.", result.Ticket)
+		response = response.withText("Your forward was cancelled. It is a draft again on the staff page of ticket %d.", result.Ticket)
+		return cc.withPage(response, 0, result.Ticket)
 	}
 	if result.Value == desk.UndoneContact || result.Value == desk.UndoneRedirect {
 		response = response.withText("Your email was cancelled.%s", wording.UndoneDetail(result))
@@ -383,7 +379,7 @@ func (cc *commandContext) undoDraft(inv invocation) Response {
 	}
 
 	result, err := cc.ticketOps().RemoveDraftLine(cc.ctx, inv.ticket)
-	response := cc.outcomeOrFail(inv, result, err, "Not undone")
+	response := cc.outcomeOrFail(inv, result, err, notUndone)
 	response.Text = fmt.Sprintf("Last line removed. Your draft now has %s.",
 		wording.Count(int(response.Reply.MessageNumber), "line"))
 	if d != nil && len(d.Lines) > 0 {
@@ -394,7 +390,7 @@ func (cc *commandContext) undoDraft(inv invocation) Response {
 
 // continueByMail creates a ticket from a chat and starts a draft with the typed or held text.
 func continueByMail(cc *commandContext, inv invocation) Response {
-	text := strings.TrimRightFunc(inv.args, isInvisible)
+	text := strings.TrimRightFunc(inv.args, wording.IsInvisible)
 	if text == "" {
 		if held := cc.heldText(inv.chat); held != nil {
 			text = held.Text
@@ -415,13 +411,14 @@ func continueByMail(cc *commandContext, inv invocation) Response {
 
 	cc.waitApplied(response.Reply)
 	_, before := cc.draft(ticket)
-	_, _, err := cc.appendToDraft("draft", ticket, text)
+	_, _, err := cc.appendToDraft("draft", ticket, text, "")
 	if refused := asRefusal(err); refused != nil {
 		return cc.explainRefusal(refused, attempt{ticket: ticket, command: inv.cmd.name, failure: notAdded})
 	}
 
 	response.Text += " Your text is a draft"
 	response = cc.withNewRecipients(response, ticket, before, "")
+	response = cc.withOffCampusDraft(response, ticket)
 	response.Text += cc.placeholderNotice(ticket, text)
 	return cc.withRecipientWarnings(response, ticket).withSteps(cc.sendStep("Send it", ticket))
 }

@@ -3,16 +3,15 @@
 package console
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"unicode/utf8"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/wording"
 )
-
-// maxShownDraftRunes limits the text of a draft in an answer.
-const maxShownDraftRunes = 4000
 
 func (cc *commandContext) needsRecipients(ticket *desk.Ticket, d *desk.Draft) bool {
 	return d != nil && get(cc, func(r desk.Reader) bool { return r.NeedsRecipients(ticket, d) })
@@ -53,7 +52,7 @@ func (cc *commandContext) checkChosenRecipients(inv invocation, ticket *desk.Tic
 			to[i] = trimFullStop(address)
 		}
 		if !onTicket(to[i]) {
-			return cc.refusef(notSent, "%s is not on this ticket.", inline(address, 254)), false
+			return cc.refusef(notSent, "%s is not on this ticket.", wording.Inline(address, 254)), false
 		}
 	}
 	return Response{}, true
@@ -66,14 +65,17 @@ func (cc *commandContext) askForRecipients(inv invocation, ticket *desk.Ticket, 
 		why = wording.DraftRecipientsWarning(d)
 	}
 
+	a := cc.answerf("%s", why)
 	switch inv.cmd.name {
 	case "send":
-		why = refusal(notSent, asClause(why))
+		a = cc.refusef(notSent, "%s", asClause(why))
 	case "cc":
-		why = refusal(notChanged, asClause(why))
+		a = cc.refusef(notChanged, "%s", asClause(why))
 	}
-	if utf8.RuneCountInString(d.Text()) > maxShownDraftRunes {
-		return cc.answerf("%s It is too long to show here, so please check and send it on the staff pages.", why)
+
+	a = cc.withPage(a, 0, inv.ticket)
+	if utf8.RuneCountInString(d.Text()) > stafftext.MaxShownDraftRunes {
+		return a.withWarning("It is too long to show here, so please check and send it on the staff pages.")
 	}
 
 	_ = cc.ticketOps().ConfirmDraft(cc.ctx, d, nil) // after a refusal, !send asks again
@@ -87,11 +89,11 @@ func (cc *commandContext) askForRecipients(inv invocation, ticket *desk.Ticket, 
 		if options.noQuote {
 			args += " noquote"
 		}
-		return cc.step("Send all of it to "+formatRecipients(to), "send", inv.ticket).withArgs(args)
+		return cc.step("Send all of it to "+stafftext.FormatRecipients(to), "send", inv.ticket).withArgs(args)
 	})
 
-	return cc.answerf("%s Choose who gets it, or edit it on the staff pages. Here it is%s:\n%s",
-		why, cc.draftOptionsText(d), d.Text()).withSteps(steps...)
+	a.Text += fmt.Sprintf(" Choose who gets it, or edit it on the staff pages. Here it is%s:\n%s", cc.draftOptionsText(ticket, d), d.Text())
+	return a.withSteps(steps...)
 }
 
 // recipientChoices returns the distinct default recipients of a ticket and of each one merged into it.

@@ -13,13 +13,15 @@ import (
 
 // appendToDraft adds a message to the sender's draft. The uploads that it links become attachments,
 // so that they are deleted with the ticket. step is as for Commit.
-func (cc *commandContext) appendToDraft(step string, ticket uint64, text string) (result desk.Result, attached bool, err error) {
+func (cc *commandContext) appendToDraft(
+	step string, ticket uint64, text string, status desk.TicketState,
+) (result desk.Result, attached bool, err error) {
 	if caption, files := cc.cutUploads(text); len(files) > 0 {
 		result, err = cc.ticketOps().AttachToDraft(cc.ctx, step, ticket, cc.stanzaID(), caption, files)
 		return result, true, err
 	}
 
-	line := ticketops.DraftLine{Ticket: ticket, Text: text, Resend: cc.in.Resend, ID: cc.stanzaID()}
+	line := ticketops.DraftLine{Ticket: ticket, Text: text, Resend: cc.in.Resend, ID: cc.stanzaID(), State: status}
 	result, err = cc.ticketOps().AddDraftLine(cc.ctx, step, line)
 	if err == nil {
 		cc.keepUpload(text)
@@ -61,9 +63,23 @@ func (cc *commandContext) upload(id string) *desk.File {
 // describeUpload names one of the sender's uploads.
 func (cc *commandContext) describeUpload(id string) string {
 	if f := cc.upload(id); f != nil {
-		return inline(f.Name, 120)
+		return wording.Inline(f.Name, 120)
 	}
 	return "a deleted file"
+}
+
+// draftFileLabels names a draft's files, and says which of them its email will only link to.
+func (cc *commandContext) draftFileLabels(ticket *desk.Ticket, d *desk.Draft) []string {
+	files := slices.DeleteFunc(mapSlice(d.Options.Files, cc.upload), func(f *desk.File) bool { return f == nil })
+	_, linked := desk.SplitLinkedFiles(d.Text(), files)
+	canLink := !ticket.BySMS() && ticket.Parent == 0
+
+	return mapSlice(files, func(f *desk.File) string {
+		if canLink && slices.Contains(linked, f) {
+			return wording.Inline(f.Name, 120) + " (as a download link)"
+		}
+		return wording.Inline(f.Name, 120)
+	})
 }
 
 // attachedAnswer lists the recipients and files of the draft in a.Ticket, so that !send need not.
@@ -71,7 +87,7 @@ func (cc *commandContext) attachedAnswer(a Response) Response {
 	cc.waitApplied(a.Reply)
 	ticket, d := cc.draft(a.Ticket)
 	if d == nil {
-		return a.withText("%s", alreadyHandled)
+		return a.asRepeated()
 	}
 
 	a.Text = "Draft to " + cc.confirmRecipients(ticket, d) + "."
@@ -79,6 +95,7 @@ func (cc *commandContext) attachedAnswer(a Response) Response {
 	if len(d.Lines) == 0 {
 		a.Text += " Please add a message."
 	} else {
+		a = cc.withOffCampusDraft(a, a.Ticket)
 		a = cc.withRecipientWarnings(a, a.Ticket).withSteps(cc.sendStep("Send it", a.Ticket))
 	}
 
@@ -115,7 +132,7 @@ const lastMessageItem = "draft"
 func (cc *commandContext) removalList(inv invocation, d *desk.Draft) *numberedList {
 	l := &numberedList{kind: menuList, target: inv.ticket}
 	if n := len(d.Lines); n > 0 {
-		label := "Remove the draft's last line: " + quoted(d.Lines[n-1], 60)
+		label := "Remove the draft's last line: " + wording.Quoted(d.Lines[n-1], 60)
 		l.entries = append(l.entries, listEntry{label: label, command: inv.cmd.name, value: lastMessageItem})
 	}
 

@@ -10,6 +10,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/ops/ticketops"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/wording"
 )
 
@@ -20,7 +21,7 @@ const (
 
 // cutAddresses splits off the email addresses at the start of args, after an optional "to".
 func cutAddresses(args string) (addresses []string, text string) {
-	if first, rest := cutWord(args); normalizeWord(first) == "to" {
+	if first, rest := wording.CutWord(args); wording.NormalizeWord(first) == "to" {
 		args = rest
 	}
 	return ticketops.CutAddresses(args)
@@ -93,7 +94,7 @@ func forwardTicket(cc *commandContext, inv invocation) Response {
 
 	result, err := cc.ticketOps().Forward(cc.ctx, x)
 	if own, ok := errors.AsType[*ticketops.OwnAddressError](err); ok {
-		return cc.refusef("Not forwarded", "%s is one of this desk's own addresses.", inline(own.Address, 254)).
+		return cc.refusef("Not forwarded", "%s is one of this desk's own addresses.", wording.Inline(own.Address, 254)).
 			withSteps(cc.formStep("Transfer the ticket instead", "assign", inv.ticket, "DEPARTMENT"))
 	}
 
@@ -108,28 +109,32 @@ func forwardTicket(cc *commandContext, inv invocation) Response {
 		here = fmt.Sprint("in ticket ", ticket.Number)
 	}
 
-	response.Text = fmt.Sprintf("Forward %d to %s drafted. What you type %s is still for the patron.", result.Ticket, formatRecipients(to), here)
+	response.Text = fmt.Sprintf("Forward %d to %s drafted. What you type %s is still for the patron.", result.Ticket, stafftext.FormatRecipients(to), here)
 	if len(files) > 0 {
 		if _, err := cc.ticketOps().AttachToDraft(cc.ctx, "files", result.Ticket, "", "", files); asRefusal(err) != nil {
 			response.Text += " Your files were not attached. " + wording.RefusalSentence(asRefusal(err))
 		}
 	}
 
-	switch {
-	case cc.opts.TicketAddress == nil: // no conversation opens
+	opensWindow := cc.opts.TicketAddress != nil
+	if !opensWindow {
 		response.Text += includedItemsText(options, x.Include)
-		if x.Text == "" {
-			return response.withSteps(cc.sendOrWriteStep(result.Ticket))
-		}
+	}
+	response.Text += tooLargeText(options)
+
+	switch {
+	case !opensWindow && x.Text == "":
+		return response.withSteps(cc.sendOrWriteStep(result.Ticket))
+	case !opensWindow:
 		return response.withSteps(cc.sendStep("Send it", result.Ticket))
 	case x.Text == "":
-		return response.withLink("Write and send it", jidLink(cc.opts.TicketAddress(result.Ticket)))
+		return response.withLink("Write and send it", wording.JIDLink(cc.opts.TicketAddress(result.Ticket)))
 	}
-	return response.withLink("Read and send it", jidLink(cc.opts.TicketAddress(result.Ticket)))
+	return response.withLink("Read and send it", wording.JIDLink(cc.opts.TicketAddress(result.Ticket)))
 }
 
 func forwardOptionLabel(option ticketops.ForwardOption) string {
-	label := inline(option.Label, 80)
+	label := wording.Inline(option.Label, 80)
 	if option.Kind == desk.ItemMessage {
 		label += ": " + firstLine(wording.OneLine(option.Text), 40)
 	}
@@ -144,7 +149,7 @@ func includedItemsText(options []ticketops.ForwardOption, ids []string) string {
 		switch {
 		case slices.Contains(ids, option.ID):
 			included = append(included, forwardOptionLabel(option))
-		case option.Kind != desk.ItemPatron && !option.InChat:
+		case option.Kind != desk.ItemPatron && !option.InChat && !option.TooLarge():
 			omitted++
 		}
 	}
@@ -159,15 +164,19 @@ func includedItemsText(options []ticketops.ForwardOption, ids []string) string {
 	return text
 }
 
-// forwardCopyText describes what a forward includes. text is the copy's text, shortened.
-func forwardCopyText(e *desk.TicketEntry, text string) string {
-	for _, f := range e.Copied {
-		text += fmt.Sprintf("\n[file: %s]", inline(f.Name, 120))
+// tooLargeText returns a new line that names the files that no forward can include, or "" if there are none.
+func tooLargeText(options []ticketops.ForwardOption) string {
+	var names []string
+	for _, option := range options {
+		if option.TooLarge() {
+			names = append(names, wording.Inline(option.File.Name, 120))
+		}
 	}
-	if text == "" {
-		return "It includes no messages from the patron's ticket."
+
+	if len(names) == 0 {
+		return ""
 	}
-	return "It includes:\n" + StripDeskPrefix(strings.TrimSpace(text))
+	return "\nToo large to forward: " + wording.List(names) + "."
 }
 
 // ticketOrForward returns "ticket 57" or "forward 58".
@@ -187,7 +196,7 @@ type sendOptions struct {
 
 func parseSendOptions(args string) (options sendOptions, ok bool) {
 	for word := range strings.FieldsSeq(args) {
-		switch normalizeWord(word) {
+		switch wording.NormalizeWord(word) {
 		case "noquote":
 			options.noQuote = true
 		case "patron":
@@ -218,8 +227,9 @@ func (cc *commandContext) checkSendOptions(inv invocation, ticket *desk.Ticket, 
 		return cc.refusef(notSent, "this is a forward. To write to the patron, use ticket %d.", ticket.Parent), false
 	case side != nil && !options.toPatron && len(options.to) == 0 && !desk.SameAddresses(who.To, []string{side.Email}):
 		confirm := cc.step("Send it to the patron", "send", inv.ticket).withArgs(strings.TrimSpace("patron " + inv.args))
-		return cc.refusef(notSent, "the latest message is from %s, but your draft goes to %s. To answer that message, use the staff pages.",
-			inline(side.Email, 254), cc.recipientsText(ticket, cc.draftRecipients(ticket))).withSteps(confirm), false
+		a := cc.refusef(notSent, "the latest message is from %s, but your draft goes to %s. To answer that message, use the staff pages.",
+			wording.Inline(side.Email, 254), cc.recipientsText(ticket, cc.draftRecipients(ticket))).withSteps(confirm)
+		return cc.withPage(a, 0, inv.ticket), false
 	}
 	return Response{}, true
 }

@@ -2,7 +2,10 @@
 
 package console
 
-import "testing"
+import (
+	"strings"
+	"testing"
+)
 
 func TestForwardShowsWhatItIncludes(t *testing.T) {
 	const (
@@ -23,4 +26,13 @@ func TestForwardShowsWhatItIncludes(t *testing.T) {
 		sr.assertTalk(openChatAndTicket+forward, "\nIt includes nothing from the ticket.\n")
 		sr.assertTalk(emails+forward, "\nIt includes: Patron’s message: \"I get error 403.\"; Patron’s message: \"Also at home.\".\n")
 	})
+}
+
+func TestLongForwardIsShownWholeOrNotProposed(t *testing.T) {
+	const forward = "sally@t2: !forward it@uni.example Can you check?"
+	mail := "mail 2 from kim@example.org: " + strings.Repeat("word ", 1200) + "END; "
+
+	sr := newScriptRunner(t)
+	sr.assertTalk(openChatAndTicket+mail+forward, "END\n    | Your signature", ": !ok")
+	sr.assertTalk(mail+mail+forward, "too long to show whole", "at the bot: !send 4")
 }

@@ -7,6 +7,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/ops/audience"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/wording"
 )
 
@@ -67,7 +68,7 @@ func (cc *commandContext) askBeforeSending(inv invocation, ticket *desk.Ticket, 
 
 	send := cc.sendAnywayStep(inv.ticket)
 	send.Command += inv.typedArgs()
-	a = cc.refusef(notSent, "%s Your draft to %s:\n%s", question, recipients, wording.Truncate(d.Text(), maxShownDraftRunes))
+	a = cc.refusef(notSent, "%s Your draft to %s:\n%s", question, recipients, wording.Truncate(d.Text(), stafftext.MaxShownDraftRunes))
 	return cc.withRecipientWarnings(a, inv.ticket).withSteps(send), true
 }
 

@@ -3,53 +3,28 @@
 package console
 
 import (
-	"cmp"
 	"fmt"
-	"strings"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/ops/danger"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/wording"
 )
-
-// statusText returns the staff pages' words for a value of desk.Ticket.List, in lower case.
-func statusText(list desk.TicketState) string { return strings.ToLower(wording.TicketStatuses[list]) }
-
-// ticketPatronField is ticketPatronName for a name that other fields follow.
-func ticketPatronField(ticket *desk.Ticket) string {
-	return cmp.Or(inlineName(ticket.Name), inline(ticket.Address(), 60), "Guest")
-}
-
-// subjectReplacer keeps a subject from imitating the marks that follow it.
-var subjectReplacer = strings.NewReplacer("(", "[", ")", "]")
-
-// withSubject appends a ticket's subject and the non-empty marks to a heading.
-func withSubject(heading string, ticket *desk.Ticket, marks ...string) string {
-	return withMarks(heading+": "+inline(subjectReplacer.Replace(ticket.Subject), 60), marks...)
-}
-
-// withMarks appends the marks that are not empty, in parentheses.
-func withMarks(line string, marks ...string) string {
-	if all := joinFields(marks...); all != "" {
-		line += " (" + all + ")"
-	}
-	return line
-}
 
 // ticketLine describes a ticket, as in "57 Mia Chen, Reference, open: Renewals (unassigned, unread)".
 func (s *snapshot) ticketLine(ticket *desk.Ticket) string {
 	department := ""
 	if ticket.Department != s.soleDept {
-		department = inline(s.departmentName(ticket.Department), 40)
+		department = wording.Inline(s.departmentName(ticket.Department), 40)
 	}
 
-	heading := joinFields(ticketPatronField(ticket), department, statusText(ticket.List()))
-	return withSubject(fmt.Sprint(ticket.Number, " ", heading), ticket, s.dangerMark(ticket), s.assigneeMark(ticket), s.ticketMarks(ticket))
+	heading := wording.JoinFields(stafftext.TicketPatronField(ticket), department, stafftext.StatusText(ticket.List()))
+	return stafftext.WithSubject(fmt.Sprint(ticket.Number, " ", heading), ticket, s.dangerMark(ticket), s.assigneeMark(ticket), s.ticketMarks(ticket))
 }
 
 // shortTicketLine is ticketLine without the department, status and subject.
 func (s *snapshot) shortTicketLine(ticket *desk.Ticket) string {
-	return withMarks(fmt.Sprint(ticket.Number, " ", ticketPatronField(ticket)), s.dangerMark(ticket), s.assigneeMark(ticket), s.ticketMarks(ticket))
+	return stafftext.WithMarks(fmt.Sprint(ticket.Number, " ", stafftext.TicketPatronField(ticket)), s.dangerMark(ticket), s.assigneeMark(ticket), s.ticketMarks(ticket))
 }
 
 func (s *snapshot) dangerMark(ticket *desk.Ticket) string {
@@ -80,7 +55,7 @@ func (s *snapshot) ticketMarks(ticket *desk.Ticket) string {
 		marks = append(marks, "unread")
 	}
 	if ticket.With != "" {
-		marks = append(marks, "referred to "+inline(s.departmentName(ticket.With), 40))
+		marks = append(marks, "referred to "+wording.Inline(s.departmentName(ticket.With), 40))
 	}
 
 	switch {
@@ -90,5 +65,5 @@ func (s *snapshot) ticketMarks(ticket *desk.Ticket) string {
 	default:
 		marks = append(marks, "covering for "+s.publicName(ticket.KeptFor))
 	}
-	return joinFields(marks...)
+	return wording.JoinFields(marks...)
 }

@@ -10,6 +10,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/ops/danger"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/wording"
 )
 
@@ -92,7 +93,7 @@ func (s *snapshot) ticketFilters(args string) (filters []desk.TicketFilter, prob
 	scopes := []desk.TicketFilter{{Assignee: s.me}, {Unassigned: true}, {}}
 	department := ""
 
-	switch word := normalizeWord(args); {
+	switch word := wording.NormalizeWord(args); {
 	case word == "" || word == "mine":
 		scopes = scopes[:2]
 	case word == "all", word == "open" && matchDepartment(word, s.deptViews).dept == nil:
@@ -131,17 +132,21 @@ func (cc *commandContext) ticketEntryLabel(s *snapshot, ticket *desk.Ticket, dep
 		marks = append(marks, s.dangerMark(ticket))
 	}
 	if cc.onPages || group == ticketsInDanger {
-		marks = append(marks, statusText(ticket.List()))
+		marks = append(marks, stafftext.StatusText(ticket.List()))
 	}
 	if cc.onPages || group != ticketsUnassigned {
 		marks = append(marks, s.assigneeMark(ticket))
 	}
 
 	marks = append(marks, drafts, s.ticketMarks(ticket))
+	if waited := get(cc, func(r desk.Reader) string { return wording.AwaitedTime(r, ticket, cc.now) }); waited != "" {
+		teams := get(cc, func(r desk.Reader) string { return wording.AwaitedTeams(r, ticket) })
+		marks = append(marks, "waiting "+waited+" for "+wording.Inline(teams, 60))
+	}
 	if get(cc, func(r desk.Reader) bool { return r.FirstPossibleRepeat(ticket) != nil }) {
 		marks = append(marks, strings.ToLower(wording.MayRepeatRedacted))
 	}
-	return withSubject(joinFields(ticketPatronField(ticket), department), ticket, marks...)
+	return stafftext.WithSubject(wording.JoinFields(stafftext.TicketPatronField(ticket), department), ticket, marks...)
 }
 
 // draftMarks returns, by ticket, the marks for the reader's drafts in it and in its forwards.
@@ -155,7 +160,7 @@ func draftMarks(r desk.Reader) map[uint64]string {
 			ticket, err = r.Ticket(ticket.Parent)
 		}
 		if err == nil {
-			marks[ticket.Number] = joinFields(marks[ticket.Number], mark)
+			marks[ticket.Number] = wording.JoinFields(marks[ticket.Number], mark)
 		}
 	}
 	return marks

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/wording"
 )
 
@@ -34,7 +35,7 @@ func (cc *commandContext) showNewer(inv invocation, response Response) Response 
 	}
 
 	cc.markTicketRead(inv.ticket, seen.Seq)
-	response.Text = refusal(notSent, why)
+	response = response.withText("%s", why).asRefused(notSent)
 	response.Next = nil
 	if ticket, d := cc.draft(inv.ticket); d != nil && len(d.To) > 0 && !desk.SameAddresses(d.To, cc.draftRecipients(ticket)) {
 		response.Text += "\nYour draft now goes to " + cc.confirmRecipients(ticket, d) + "." + cc.untickedNotice(ticket)
@@ -54,7 +55,7 @@ func newsText(r desk.Reader, me string, ticket *desk.Ticket, seen uint64) string
 			covered[e.Ref] = len(found) > 0
 		}
 		if e.What != desk.ForwardReplied || !covered[e.Ref] {
-			entries = append(entries, cmp.Or(EntryText(r, me, e), wording.ForwardUpdate(e), "An email to the patron did not arrive."))
+			entries = append(entries, cmp.Or(stafftext.EntryText(r, me, e), wording.ForwardUpdate(e), "An email to the patron did not arrive."))
 		}
 	}
 
@@ -80,7 +81,7 @@ func forwardAnswers(r desk.Reader, me string, number, seen uint64) (answers []st
 	}
 
 	for _, e := range r.EntriesSince(forward, seen) {
-		who := cmp.Or(inline(e.Email, 100), "someone")
+		who := cmp.Or(wording.Inline(e.Email, 100), "someone")
 		switch {
 		case e.Kind == desk.EntrySystem || e.From != desk.FromPatron:
 		case e.Held != desk.NotHeld:
@@ -88,7 +89,7 @@ func forwardAnswers(r desk.Reader, me string, number, seen uint64) (answers []st
 		case e.MayRepeat || wording.OneLine(e.Text) == "":
 			answers = append(answers, who+" answered "+which+".")
 		default:
-			answers = append(answers, who+" answered "+which+": "+quoted(e.Text, 80))
+			answers = append(answers, who+" answered "+which+": "+wording.Quoted(e.Text, 80))
 		}
 	}
 	return answers

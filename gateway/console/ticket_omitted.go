@@ -4,11 +4,12 @@ package console
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/wording"
 )
 
@@ -23,7 +24,7 @@ import (
 var addAnyway = NextStep{Label: "Add it anyway", Command: "!1"}
 
 // loneCommandRE matches a "!word" without text. In other scripts, a whole sentence may have no spaces.
-var loneCommandRE = regexp.MustCompile(`^\s*! ?[\p{Latin}_-]+[.!?]?\s*$`)
+var loneCommandRE = lazyregexp.New(`^\s*! ?[\p{Latin}_-]+[.!?]?\s*$`)
 
 // refuseTypo keeps a suspected mistyped command out of a ticket's draft. "!1" adds it anyway, since
 // !send would email the draft.
@@ -34,8 +35,9 @@ func (cc *commandContext) refuseTypo(ticket uint64, p parsedInput) Response {
 	release := addAnyway
 	if p.holdReason == holdListNumber { // the current list is still needed
 		release.Command = fmt.Sprint("!reply ", p.number)
+		release = release.withArgs(p.args)
 	} else {
-		omitted := p.holdReason != holdUnknownCommand || !loneCommandRE.MatchString(p.text)
+		omitted := p.holdReason != holdUnknownCommand || !loneCommandRE().MatchString(p.text)
 		if omitted {
 			cc.countOmitted(ticket, 1)
 		} else if hasText {
@@ -67,7 +69,7 @@ func (cc *commandContext) refuseTypo(ticket uint64, p parsedInput) Response {
 // cannot add an abandoned remark.
 func (cc *commandContext) dropHeldList() {
 	key := listKey{cc.me(), cc.in.Conversation}
-	if l, ok := cc.lists.Peek(key); ok && l.kind == heldList && (l == cc.keptOut || l.stale) && cc.err == nil {
+	if l, ok := cc.lists.Peek(key); ok && l.kind == heldList && (l == cc.keptOut || l.stale) && cc.err == nil && !cc.inert {
 		cc.lists.Remove(key)
 	}
 }
@@ -187,7 +189,7 @@ func (cc *commandContext) askAboutOmitted(inv invocation, d *desk.Draft, warning
 
 	send := cc.sendAnywayStep(inv.ticket)
 	send.Command += inv.typedArgs()
-	a = cc.refusef(notSent, "%s to your draft.%s\nThe draft so far:\n%s", missing, warning, wording.Truncate(d.Text(), maxShownDraftRunes))
+	a = cc.refusef(notSent, "%s to your draft.%s\nThe draft so far:\n%s", missing, warning, wording.Truncate(d.Text(), stafftext.MaxShownDraftRunes))
 	if justKeptOut && !cc.keptOut.prose { // probably a command or a private remark
 		return a.withSteps(send, add), true
 	}
@@ -201,13 +203,13 @@ func (cc *commandContext) offerKeptOut() NextStep {
 	cc.withList(&again, Response{})
 
 	add := addAnyway
-	add.Label = "Add " + quoted(cc.displayText(again.entries[0].args), 60)
+	add.Label = "Add " + wording.Quoted(cc.displayText(again.entries[0].args), 60)
 	return add
 }
 
 // sameArguments reports whether a mistyped command has the arguments of p, or consists of them.
 func sameArguments(mistyped string, p parsedInput) bool {
-	_, args := cutWord(strings.TrimLeft(mistyped, "! "))
+	_, args := wording.CutWord(strings.TrimLeft(mistyped, "! "))
 	want := wording.OneLine(p.args)
 	return strings.EqualFold(wording.OneLine(args), want) || strings.EqualFold(wording.OneLine(mistyped), want)
 }

@@ -53,6 +53,7 @@ func (cc *commandContext) outcomeOrFail(inv invocation, result desk.Result, err 
 // editTicket applies an edit to the invocation's ticket.
 func (cc *commandContext) editTicket(inv invocation, e ticketops.Edit, failure string) Response {
 	result, err := cc.ticketOps().Apply(cc.ctx, inv.ticket, e)
+	cc.rememberChange(result)
 	return cc.outcomeOrFail(inv, result.Reply, err, failure)
 }
 

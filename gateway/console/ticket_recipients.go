@@ -3,11 +3,11 @@
 package console
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/wording"
 )
 
@@ -40,9 +40,19 @@ func (cc *commandContext) sendStep(label string, number uint64) NextStep {
 	switch {
 	case ticket == nil:
 	case ticket.Parent != 0, d != nil && (cc.omitsEveryPatron(ticket, d) || cc.answersForwarder(ticket)):
-		audience = addressList(cc.draftRecipients(ticket))
+		audience = stafftext.AddressList(cc.draftRecipients(ticket))
 	}
-	return cc.step(label+" to "+audience, "send", number)
+
+	label += " to " + audience
+	if d != nil && ticket.Parent == 0 {
+		switch cc.draftStatus(ticket, d) {
+		case desk.TicketClosed:
+			label += " and close the ticket"
+		case desk.TicketOpen:
+			label += " and keep the ticket open"
+		}
+	}
+	return cc.step(label, "send", number)
 }
 
 // sendAnywayStep is sendStep for an answer that has just held the draft.
@@ -50,11 +60,6 @@ func (cc *commandContext) sendAnywayStep(number uint64) NextStep {
 	step := cc.sendStep("Send your draft", number)
 	step.Label += " anyway"
 	return step
-}
-
-// addressList names the recipients in the label of a step.
-func addressList(to []string) string {
-	return cmp.Or(wording.List(mapSlice(to, func(address string) string { return inline(address, 254) })), "its recipients")
 }
 
 // leftOutNotice returns a newline and a sentence that names the unticked participants whom a reply to
@@ -65,7 +70,7 @@ func (c *Console) leftOutNotice(r desk.Reader, ticket *desk.Ticket, to []string)
 		return ""
 	}
 
-	leftOut = mapSlice(leftOut, func(label string) string { return inline(label, maxRemarkRunes) })
+	leftOut = mapSlice(leftOut, func(label string) string { return wording.Inline(label, maxRemarkRunes) })
 	notice := "\nNo reply goes to " + wording.ListWithOr(leftOut) + " unless you tick them with !cc or on the ticket’s page"
 	return notice + c.pageLink(ticketPath(ticket.Number))
 }
@@ -87,7 +92,7 @@ func (cc *commandContext) withRecipientWarnings(a Response, number uint64) Respo
 	who := cc.replyRecipients(ticket)
 	for _, p := range who.People {
 		if warning := p.Warning(); warning != "" {
-			a.Text += "\n" + inline(warning, maxRemarkRunes)
+			a.Text += "\n" + wording.Inline(warning, maxRemarkRunes)
 		}
 		if !p.Overlooked {
 			continue

@@ -12,6 +12,7 @@ import (
 	"refdesk/cluster/desk/rota"
 	"refdesk/gateway/ops/redaction"
 	"refdesk/gateway/ops/ticketops"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/wording"
 )
 
@@ -73,10 +74,12 @@ func (cc *commandContext) askWhatToRedact(inv invocation, items []redactionChoic
 	}
 
 	l := redactionList(inv, get(cc, func(r desk.Reader) []redactionChoice { return withWarnings(r, items) }))
+	a := cc.answerf("Choose what to redact from ticket %d. This can't be undone.", inv.ticket)
 	if len(items) > maxRedactChoices {
 		l.note = "Older messages can be redacted on the ticket's page."
+		a = cc.withPage(a, 0, inv.ticket)
 	}
-	return cc.withList(l, cc.answerf("Choose what to redact from ticket %d. This can't be undone.", inv.ticket)).
+	return cc.withList(l, a).
 		withSteps(typedOnly(cc.formStep("Redact only a word", inv.cmd.name, inv.ticket, "WORD")))
 }
 
@@ -98,7 +101,7 @@ func draftFileChoices(r desk.Reader, ticket uint64) (out []redactionChoice) {
 
 	for _, id := range slices.Backward(d.Options.Files) {
 		if f, err := r.Upload(id); err == nil {
-			out = append(out, redactionChoice{Option{"Attachment " + quoted(f.Name, 60) + " in your draft", draftFilePrefix + id}, f.Name})
+			out = append(out, redactionChoice{Option{"Attachment " + wording.Quoted(f.Name, 60) + " in your draft", draftFilePrefix + id}, f.Name})
 		}
 	}
 	return out
@@ -118,7 +121,7 @@ func redactionChoices(r desk.Reader, me string, ticket uint64, now desk.Time) []
 	var trimmed []redactionChoice // listed last, because most emails have some
 	for _, e := range r.Thread(t, desk.PageRequest{Limit: redactEntries}).Rows {
 		for _, x := range ticketops.RedactionItems(r, e) {
-			label := redactionLabel(x, PublicNames(r), now) + timeAndPosition(e.At, zone, newer)
+			label := redactionLabel(x, stafftext.PublicNames(r), now) + timeAndPosition(e.At, zone, newer)
 			choice := redactionChoice{Option{label, x.ID}, x.File}
 			if x.Trimmed {
 				trimmed = append(trimmed, choice)
@@ -137,7 +140,7 @@ func redactionLabel(x ticketops.RedactionItem, name func(account string) string,
 	what := "Message"
 	switch {
 	case x.File != "":
-		what = "Attachment " + quoted(x.File, 60)
+		what = "Attachment " + wording.Quoted(x.File, 60)
 	case x.Trimmed:
 		what = "Trimmed text"
 	case x.Entry.Kind == desk.EntryNote:
@@ -148,7 +151,7 @@ func redactionLabel(x ticketops.RedactionItem, name func(account string) string,
 	if x.Entry.From == desk.FromStaff && x.Entry.By != "" {
 		author = name(x.Entry.By)
 	}
-	return what + " from " + inline(author, 40) + ", " + wording.Ago(now, x.Entry.At)
+	return what + " from " + wording.Inline(author, 40) + ", " + wording.Ago(now, x.Entry.At)
 }
 
 // withWarnings returns the first choices, labelled with what else they would delete.

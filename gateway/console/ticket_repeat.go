@@ -9,6 +9,8 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/ops/ticketops"
+	"refdesk/gateway/stafftext"
+	"refdesk/gateway/wording"
 )
 
 // resumeTicketForm fills a chat's Create ticket form with what was submitted before, so that correcting
@@ -58,7 +60,7 @@ func keepAssignee(s *formView, fields []Field, t *desk.Ticket) {
 		return
 	}
 
-	keep := Option{Label: "No change (" + cmp.Or(PublicNames(s.r)(t.Assignee), "unassigned") + ")", Value: assignByDepartment}
+	keep := Option{Label: "No change (" + cmp.Or(stafftext.PublicNames(s.r)(t.Assignee), "unassigned") + ")", Value: assignByDepartment}
 	others := slices.DeleteFunc(fields[i].Options, func(o Option) bool { return o.Value == keep.Value })
 	fields[i].Options = append([]Option{keep}, others...)
 	fields[i].Values = []string{keep.Value}
@@ -135,7 +137,7 @@ func (cc *commandContext) earlierTicket(chat uint64) earlierTicket {
 func (cc *commandContext) finishRepeat(x *ticketops.NewTicket, earlier earlierTicket) (notice string) {
 	t := earlier.ticket
 	if x.Subject != "" && (t == nil || x.Subject != t.Subject) {
-		notice = " Its subject is now " + quoted(x.Subject, 200) + "."
+		notice = " Its subject is now " + wording.Quoted(x.Subject, 200) + "."
 	}
 	if t != nil && x.Department != "" && x.Department != t.Department {
 		notice += fmt.Sprintf(" It stays in %s: you can move it in the ticket.", cc.snapshot().departmentName(t.Department))

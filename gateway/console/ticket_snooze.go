@@ -10,6 +10,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
 	"refdesk/gateway/ops/ticketops"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/wording"
 )
 
@@ -24,7 +25,7 @@ func snoozeTicket(cc *commandContext, inv invocation) Response {
 		d = &desk.Department{ID: ticket.Department}
 	}
 
-	today := localTime(d, cc.now)
+	today := stafftext.LocalTime(d, cc.now)
 	day, ok := parseDay(today, wording.OneLine(inv.args))
 	if !ok {
 		day, ok = parseDay(today, trimFullStop(wording.OneLine(inv.args)))
@@ -45,7 +46,7 @@ func snoozeTicket(cc *commandContext, inv invocation) Response {
 
 // parseDay parses "tomorrow", a weekday (its next occurrence), or a date.
 func parseDay(today time.Time, text string) (time.Time, bool) {
-	if normalizeWord(text) == "tomorrow" {
+	if wording.NormalizeWord(text) == "tomorrow" {
 		return today.AddDate(0, 0, 1), true
 	}
 

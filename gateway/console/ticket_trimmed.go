@@ -7,11 +7,9 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/wording"
 )
-
-// trimmedEntries is how many of a ticket's newest entries !trimmed searches.
-const trimmedEntries = 200
 
 // showTrimmed shows the text that was trimmed from a ticket's latest emails, except those on hold.
 func showTrimmed(cc *commandContext, inv invocation) Response {
@@ -21,7 +19,7 @@ func showTrimmed(cc *commandContext, inv invocation) Response {
 	}
 
 	entries := get(cc, func(r desk.Reader) []*desk.TicketEntry {
-		return r.Thread(ticket, desk.PageRequest{Limit: trimmedEntries}).Rows
+		return r.Thread(ticket, desk.PageRequest{Limit: stafftext.TrimmedEntries}).Rows
 	})
 	entries = slices.DeleteFunc(entries, func(e *desk.TicketEntry) bool { return e.Trimmed == "" || e.Held != desk.NotHeld })
 	if len(entries) == 0 {
@@ -33,10 +31,12 @@ func showTrimmed(cc *commandContext, inv invocation) Response {
 		_ = cc.RecordRead(cc.ctx, cc.in.Actor, desk.AuditTicket, ticket.Number) // reads work without a quorum
 	}
 
-	texts, omitted := tailThatFits(len(entries), func(i int) string {
+	var shortened bool
+	texts, omitted := stafftext.TailThatFits(len(entries), func(i int) string {
 		e := entries[i]
-		text := wording.Truncate(e.Trimmed, maxEntryText)
+		text := wording.Truncate(e.Trimmed, stafftext.MaxEntryText)
 		if text != e.Trimmed {
+			shortened = true
 			text += "\n(the rest is on the staff pages)"
 		}
 		if e.HasUnsentText() {
@@ -45,10 +45,15 @@ func showTrimmed(cc *commandContext, inv invocation) Response {
 		if e.MayRepeat {
 			text += "\n(" + wording.MayRepeatRedacted + ")"
 		}
-		return indented("Trimmed from the email of " + entrySender(e) + ", " + wording.Ago(cc.now, e.At) + ":\n" + StripDeskPrefix(text))
+		return wording.Indented("Trimmed from the email of " + stafftext.EntrySender(e) + ", " + wording.Ago(cc.now, e.At) + ":\n" + stafftext.StripDeskPrefix(text))
 	})
 	if omitted > 0 {
 		texts = slices.Insert(texts, 0, "… earlier trimmed text is on the staff pages")
 	}
-	return cc.answerf("%s", strings.Join(texts, "\n"))
+
+	a := cc.answerf("%s", strings.Join(texts, "\n"))
+	if shortened || omitted > 0 {
+		return cc.withPage(a, 0, ticket.Number)
+	}
+	return a
 }

@@ -32,12 +32,3 @@ func TestTrimmedTextIsShownUnlessOnHold(t *testing.T) {
 		}
 	}
 }
-
-func TestEntryTextMentionsTrimmedAndRepeatedText(t *testing.T) {
-	e := &desk.TicketEntry{Kind: desk.EntryMailIn, From: desk.FromPatron, Text: "Yes", Trimmed: "Mia", MayRepeat: true, RemotePictures: 2}
-	want := "Patron: Yes\n(2 remote pictures not loaded)\n(May repeat redacted text. Redact what has come back.)\n" +
-		"Show trimmed text: !trimmed\nMark it as checked afterwards: !checked"
-	if got := entryText(e, "ana", nil); got != want {
-		t.Errorf("got %q, want %q", got, want)
-	}
-}

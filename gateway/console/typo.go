@@ -6,10 +6,12 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode/utf8"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/ops/chatstate"
 	"refdesk/gateway/wording"
 )
 
@@ -22,6 +24,12 @@ func (cc *commandContext) disambiguate(p parsedInput) parsedInput {
 
 	if p.kind != kindText && !isQuoteOnly(p) {
 		return p
+	}
+
+	if numbers := cc.pickedTags(p.text); numbers != nil {
+		cc.listInUse = true
+		others := strings.Join(mapSlice(numbers[1:], strconv.Itoa), " ")
+		return parsedInput{kind: kindHeld, text: p.text, holdReason: holdListNumber, number: numbers[0], args: others}
 	}
 
 	escaped := strings.HasPrefix(p.text, "!")
@@ -44,7 +52,7 @@ func (cc *commandContext) disambiguate(p parsedInput) parsedInput {
 func (cc *commandContext) resolveAmbiguous(p parsedInput) parsedInput {
 	number := uint64(p.number)
 	claimable := get(cc, func(r desk.Reader) bool {
-		return slices.ContainsFunc(chatsIn(r, desk.Waiting, desk.Missed), func(c *desk.Chat) bool { return c.Number == number })
+		return slices.ContainsFunc(chatstate.ChatsIn(r, desk.Waiting, desk.Missed), func(c *desk.Chat) bool { return c.Number == number })
 	})
 
 	p.kind = kindHeld
@@ -61,6 +69,20 @@ func (cc *commandContext) resolveAmbiguous(p parsedInput) parsedInput {
 		p.kind = kindText
 	}
 	return p
+}
+
+// pickedTags returns the numbers in a text such as "1 3" if it directly follows a list of tags that has them
+// all, and otherwise nil. No other list takes several numbers.
+func (cc *commandContext) pickedTags(text string) []int {
+	numbers, _ := parseNumbers(trimFullStop(text))
+	if len(numbers) < 2 {
+		return nil
+	}
+
+	if l := cc.listWithEntry(tagList, slices.Max(numbers)); l == nil || l.stale {
+		return nil
+	}
+	return numbers
 }
 
 // explainTypo returns a clause that explains why p looks like a mistyped command, and suggested
@@ -104,8 +126,8 @@ func (cc *commandContext) explainTypo(p parsedInput, asText NextStep) (why strin
 	case holdChatNumber:
 		return fmt.Sprintf("chat %d is waiting.", p.number), []NextStep{cc.step("Claim it", "claim", uint64(p.number)), asText}
 	case holdListNumber:
-		return "it looks like a number from the list above.",
-			[]NextStep{{Label: "Pick from it", Command: fmt.Sprintf("!%d", p.number)}, asText}
+		pick := NextStep{Label: "Pick from it", Command: fmt.Sprintf("!%d", p.number)}
+		return "it looks like a number from the list above.", []NextStep{pick.withArgs(p.args), asText}
 	}
 
 	why = "it looks like a command."
@@ -137,7 +159,7 @@ func (cc *commandContext) retypeSteps(p parsedInput, name string) []NextStep {
 		return cc.fittingSteps(inv)
 	}
 
-	first, args := cutWord(strings.TrimLeft(cc.displayText(p.text), "! "))
+	first, args := wording.CutWord(strings.TrimLeft(cc.displayText(p.text), "! "))
 	if synonyms[p.word] != "" && (cmd.args == "" || !startsWithArgument(args, cc.argumentNames())) { // "!end chat"
 		args = ""
 	}
@@ -178,7 +200,7 @@ func (cc *commandContext) holdTypo(p parsedInput) Response {
 		next = slices.Insert(next, 0, cc.formStep("Call for help", "urgent", 0, "REASON"))
 	}
 
-	a := cc.hold(p.text, p.holdReason, refusal(notSent, why))
+	a := cc.hold(p.text, p.holdReason, why)
 	if a.Posted || a.Refused != nil {
 		return a
 	}
@@ -196,7 +218,7 @@ func withBang(word string) string {
 // isQuoteOnly reports whether p was flagged only because it is entirely a quotation, which is valid
 // in a ticket reply.
 func isQuoteOnly(p parsedInput) bool {
-	after, _ := cutSigil(strings.TrimLeftFunc(p.text, isInvisible), '>')
+	after, _ := cutSigil(strings.TrimLeftFunc(p.text, wording.IsInvisible), '>')
 	_, twice := cutSigil(after, '>')
 	return p.holdReason == holdQuote && !twice
 }
@@ -217,9 +239,15 @@ var synonyms = map[string]string{
 // settingsWords are tried as commands by staff who look for their own settings.
 var settingsWords = []string{"settings", "setting", "preferences", "profile", "signature", "password"}
 
-// withSettingsLink adds the link to the sender's settings to the refusal of one of settingsWords.
+// withSettingsLink adds the link to the sender's settings to the refusal of one of settingsWords,
+// or of help with one.
 func (cc *commandContext) withSettingsLink(a Response, p parsedInput) Response {
-	if !slices.Contains(settingsWords, p.word) || !IsRefusal(a.Text) {
+	word := p.word
+	if p.kind == kindCommand && p.cmd.name == "help" {
+		word = wording.PlainWord(p.args)
+	}
+
+	if !slices.Contains(settingsWords, word) || a.Outcome != OutcomeRefused {
 		return a
 	}
 	return a.withLink("Settings", cc.pageURL("/devices"))

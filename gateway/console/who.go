@@ -9,6 +9,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/ops/ticketops"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/wording"
 )
 
@@ -36,19 +37,19 @@ func (cc *commandContext) describeChat(s *snapshot, inv invocation) Response {
 	}
 
 	asked := "Asked " + wording.Ago(s.now, chat.Opened)
-	if page := pagePath(chat); page != "" {
+	if page := stafftext.PagePath(chat); page != "" {
 		asked += " on " + page
-		if title := inline(chat.PageTitle, 80); title != "" {
+		if title := wording.Inline(chat.PageTitle, 80); title != "" {
 			asked += " (" + title + ")"
 		}
 	}
 
 	contact, next := cc.contactText(chat)
 	if chat.Locale != "" {
-		contact[0] += fmt.Sprintf(" Page language: %s.", inline(chat.Locale, 35))
+		contact[0] += fmt.Sprintf(" Page language: %s.", wording.Inline(chat.Locale, 35))
 	}
 
-	out := append([]string{"Chat " + joinFields(chatTitle(chat, s.departmentLabel(chat.Department)), s.chatStatus(chat)), asked + "."}, contact...)
+	out := append([]string{"Chat " + wording.JoinFields(stafftext.ChatTitle(chat, s.departmentLabel(chat.Department)), s.chatStatus(chat)), asked + "."}, contact...)
 	if notice := wording.ChatDeletionNotice(chat, d); notice != "" {
 		out = append(out, notice)
 	}
@@ -56,7 +57,7 @@ func (cc *commandContext) describeChat(s *snapshot, inv invocation) Response {
 		out = append(out, "Joined: "+wording.List(mapSlice(chat.Joined, s.nameOrYou))+".")
 	}
 	if len(chat.Tags) > 0 {
-		out = append(out, "Tagged "+formatTags(chat.Tags)+".")
+		out = append(out, "Tagged "+stafftext.FormatTags(chat.Tags)+".")
 	}
 
 	out = append(out, cc.chatFiles(chat)...)
@@ -71,7 +72,7 @@ func (cc *commandContext) describeChat(s *snapshot, inv invocation) Response {
 
 	resent, accept := cc.offerProposal(chat)
 	out = append(out, resent...)
-	return cc.answerf("%s", strings.Join(out, "\n")).withSteps(append(accept, next...)...)
+	return cc.withPage(cc.answerf("%s", strings.Join(out, "\n")).withSteps(append(accept, next...)...), chat.Number, 0)
 }
 
 // describeTicket shows a ticket's patron, status and assignee.
@@ -116,9 +117,9 @@ func describeTicket(cc *commandContext, inv invocation) Response {
 		next = append(next, cc.step("Then mark it as checked", "checked", ticket.Number))
 	}
 	if len(ticket.Tags) > 0 {
-		out = append(out, "Tagged "+formatTags(ticket.Tags)+".")
+		out = append(out, "Tagged "+stafftext.FormatTags(ticket.Tags)+".")
 	}
-	return cc.answerf("%s", strings.Join(out, "\n")).withSteps(next...)
+	return cc.withPage(cc.answerf("%s", strings.Join(out, "\n")).withSteps(next...), 0, ticket.Number)
 }
 
 // describeColleague shows the status of the named colleague or department.

@@ -64,8 +64,10 @@ func (s *Server) Run(ctx context.Context, listeners ...net.Listener) error {
 		ReadHeaderTimeout: headerTimeout,
 		IdleTimeout:       idleTimeout,
 		MaxHeaderBytes:    maxHeader,
+		HTTP2:             &http.HTTP2Config{MaxReadFrameSize: maxFrame},
+		ConnState:         trackState,
 		BaseContext: func(l net.Listener) context.Context {
-			return context.WithValue(base, metricsKey{}, l == s.cfg.MetricsOn)
+			return context.WithValue(base, metricsKey{}, l.(pendingListener).Listener == s.cfg.MetricsOn)
 		},
 		ErrorLog: slog.NewLogLogger(s.log.Handler(), slog.LevelDebug),
 	}
@@ -77,7 +79,7 @@ func (s *Server) Run(ctx context.Context, listeners ...net.Listener) error {
 	var listening sync.WaitGroup
 	for i, l := range listeners {
 		listening.Go(func() {
-			if err := srv.Serve(l); !errors.Is(err, http.ErrServerClosed) {
+			if err := srv.Serve(pendingListener{l, s.pending}); !errors.Is(err, http.ErrServerClosed) {
 				failures[i] = err
 				fail()
 			}

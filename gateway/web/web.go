@@ -88,6 +88,7 @@ type Server struct {
 	metrics *metrics
 	refused refusedSites
 	proxied portProxyUse
+	pending *pendingSet
 
 	muxes map[hostKind]*Mux
 
@@ -121,6 +122,7 @@ func New(cfg Config) (*Server, error) {
 	}
 
 	s := &Server{cfg: cfg, pages: pages, log: cfg.Log, metrics: newMetrics(cfg.Registry)}
+	s.pending = newPendingSet(maxPending, cfg.Log)
 	s.muxes = map[hostKind]*Mux{patronHost: {server: s}, staffHost: {server: s}, filesHost: {server: s}}
 	s.stopping, s.stop = context.WithCancel(context.Background())
 	if err := s.setEnvironment(cfg); err != nil {

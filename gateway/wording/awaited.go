@@ -21,6 +21,20 @@ func AwaitedTeams(r desk.Reader, t *desk.Ticket) string {
 	return strings.Join(names, ", ")
 }
 
+// AwaitedTime returns the longest of a ticket's waits for AwaitedTeams, such as "3 days", or "".
+func AwaitedTime(r desk.Reader, t *desk.Ticket, now desk.Time) string {
+	forwards := r.AwaitedForwards(t)
+	if len(forwards) == 0 {
+		return ""
+	}
+
+	since := now
+	for _, forward := range forwards {
+		since = min(since, forward.AwaitedSince())
+	}
+	return ShortDuration(now.Sub(since))
+}
+
 // StatusAfterReply returns a sentence about where a reply has left a ticket, or "" for a forward.
 func StatusAfterReply(r desk.Reader, t *desk.Ticket) string {
 	switch teams := AwaitedTeams(r, t); {

@@ -26,6 +26,7 @@ func DepartureImpact(x desk.DepartureImpact) string {
 	add("This leaves %s without an active department.", x.Stranded)
 	add("The affected shifts in %s are kept, but give no cover.", x.Rotas)
 	add("The affected form routes of %s are kept, but skipped.", x.Routes)
+	add("The affected email rules of %s are kept, but need updating.", x.Rules)
 	add("Chats in %s lose a fallback.", x.Fallbacks)
 	return strings.Join(sentences, " ")
 }

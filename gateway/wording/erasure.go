@@ -18,7 +18,7 @@ var keptPlaces = map[desk.KeptKind]struct{ unnamed, named string }{
 	desk.KeptSharedReply:   {"a saved reply", "saved reply {id}"},
 	desk.KeptPersonalReply: {"a personal saved reply", "a personal saved reply of {id}"},
 	desk.KeptImportUndo:    {"text that an import replaced, which is kept while it can be undone", ""},
-	desk.KeptDepartment:    {"a department's settings", "a text, tag, location or custom field of department {id}"},
+	desk.KeptDepartment:    {"a department's settings", "a text, email rule, tag, location or custom field of department {id}"},
 	desk.KeptHolidays:      {"a holiday's name", "the holidays of department {id}"},
 	desk.KeptRota:          {"a rota", "the rota of department {id}"},
 	desk.KeptWidget:        {"a widget's settings", "the widget of department {id}"},

@@ -155,6 +155,7 @@ var refusals = []refusalTemplate{
 	{desk.Busy, fields{desk.FieldCode}, "the patron has already been sent several codes"},
 	{desk.Busy, fields{desk.FieldEmail}, "they have been asked several times today"},
 	{desk.Busy, fields{desk.FieldFiles}, "chat $chat has reached its file limit, or you have too many unsent uploads"},
+	{desk.Busy, fields{desk.FieldReplyFiles}, "a reply can have up to 20 files, 50 MB in total"},
 	{desk.Busy, fields{desk.FieldAttached}, "a reply can have up to 20 files, 10 MB in total"},
 	{desk.Busy, fields{desk.FieldParts}, "that ticket can’t have any more tickets merged into it"},
 	{desk.Busy, fields{desk.FieldImports}, "too many of your library's files are waiting to be imported; import or discard some first, or ask the colleague who uploaded them"},

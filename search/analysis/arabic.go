@@ -3,12 +3,12 @@
 package analysis
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 
 	"golang.org/x/text/unicode/norm"
 )
@@ -55,15 +55,15 @@ func arabicTerm(raw string) string {
 }
 
 var (
-	arabicPossessive  = regexp.MustCompile(`^(.{3,}?)(?:كم|هم|نا|ها|ك|ي|ه)$`)
-	arabicPreposition = regexp.MustCompile(`^و?[بل](.{4,})$`)
+	arabicPossessive  = lazyregexp.New(`^(.{3,}?)(?:كم|هم|نا|ها|ك|ي|ه)$`)
+	arabicPreposition = lazyregexp.New(`^و?[بل](.{4,})$`)
 )
 
 // ArabicBases returns the terms that an Arabic token would have without an attached preposition or
 // possessive pronoun. They supplement t.Term, because those letters may also belong to the root.
 func ArabicBases(t Token) (terms []string) {
 	words := []string{normalizeArabic(desk.CutBytes(t.Word, maxTerm))}
-	if m := arabicPossessive.FindStringSubmatch(words[0]); m != nil {
+	if m := arabicPossessive().FindStringSubmatch(words[0]); m != nil {
 		words = append(words, m[1])
 		if rest, ok := strings.CutSuffix(m[1], "ت"); ok { // ta marbuta becomes ta before a pronoun
 			words = append(words, rest+"ه")
@@ -71,7 +71,7 @@ func ArabicBases(t Token) (terms []string) {
 	}
 
 	for _, word := range words {
-		for _, form := range []string{word, arabicPreposition.ReplaceAllString(word, "$1")} {
+		for _, form := range []string{word, arabicPreposition().ReplaceAllString(word, "$1")} {
 			if term := arabicTerm(form); term != t.Term && !slices.Contains(terms, term) {
 				terms = append(terms, term)
 			}

@@ -3,7 +3,6 @@
 package analysis
 
 import (
-	"regexp"
 	"strings"
 
 	"github.com/blevesearch/bleve/v2/analysis/lang/pt"
@@ -12,6 +11,8 @@ import (
 	"github.com/blevesearch/snowballstem/portuguese"
 	"github.com/blevesearch/snowballstem/spanish"
 	"github.com/blevesearch/snowballstem/turkish"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // fullStemmers also conflate verb forms and stem changes, which Language.Stem misses in these
@@ -51,10 +52,10 @@ func (l *Language) Stems(t Token, text string) []string {
 }
 
 // germanVerbEnding matches the endings with t that Snowball keeps, as in verlängert and bestellte.
-var germanVerbEnding = regexp.MustCompile(`^(\pL{4,}?)e?t(?:en?)?$`)
+var germanVerbEnding = lazyregexp.New(`^(\pL{4,}?)e?t(?:en?)?$`)
 
 // germanInfix matches the ge or zu inside a separable verb, as in vorgemerkt and abzuholen.
-var germanInfix = regexp.MustCompile(`^(ab|an|auf|aus|ein|frei|mit|nach|vor|zur[uü]ck)(?:ge|zu)(\pL{3,}(?:t|en))$`)
+var germanInfix = lazyregexp.New(`^(ab|an|auf|aus|ein|frei|mit|nach|vor|zur[uü]ck)(?:ge|zu)(\pL{3,}(?:t|en))$`)
 
 var umlautDigraphs = strings.NewReplacer("aue", "aue", "eue", "eue", "que", "que", "ae", "a", "oe", "o", "ue", "u")
 
@@ -63,8 +64,8 @@ var umlautDigraphs = strings.NewReplacer("aue", "aue", "eue", "eue", "que", "que
 func FoldUmlautDigraphs(word string) string { return umlautDigraphs.Replace(word) }
 
 func germanVerbStem(word string) string {
-	word = germanInfix.ReplaceAllString(FoldUmlautDigraphs(word), "$1$2")
-	return snowball(german.Stem)(germanVerbEnding.ReplaceAllString(word, "$1"))
+	word = germanInfix().ReplaceAllString(FoldUmlautDigraphs(word), "$1$2")
+	return snowball(german.Stem)(germanVerbEnding().ReplaceAllString(word, "$1"))
 }
 
 var portugueseLightStem = lightStemmer(pt.NewPortugueseLightStemmerFilter())
@@ -79,7 +80,7 @@ func portugueseStem(word string) string {
 
 // turkishSuffix matches the last suffix of a folded word. Its groups hold the preceding letter that
 // some suffixes require.
-var turkishSuffix = regexp.MustCompile(
+var turkishSuffix = lazyregexp.New(
 	`(?:l[ae]r|m[ae]k|[mn][iu]z|d[ae](?:ki)?|yor|bilir|[iu]r|[aeiu]|([cfhkpst])t[ae](?:ki)?|([aeiou])(?:yl[ae]|[mnsy]))$`)
 
 // turkishDevoiced undoes the softening of a final consonant before a vowel, as in kitap and kitabı.
@@ -90,7 +91,7 @@ var turkishDevoiced = map[byte]string{'b': "p", 'd': "t", 'g': "k"}
 func turkishRoot(word string) string {
 	for len(word) > minStemLength {
 		const keep = minStemLength - 1
-		shorter := word[:keep] + turkishSuffix.ReplaceAllString(word[keep:], "$1$2")
+		shorter := word[:keep] + turkishSuffix().ReplaceAllString(word[keep:], "$1$2")
 		if shorter == word || len(shorter) < minStemLength {
 			break
 		}

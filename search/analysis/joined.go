@@ -3,10 +3,10 @@
 package analysis
 
 import (
-	"regexp"
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // particles are the second words of phrasal verbs such as "log in" and "check out".
@@ -18,14 +18,14 @@ var particles = map[string]bool{
 const maxJoined = 24
 
 // lineEndHyphen matches end-of-line hyphenation. OCR software writes the hyphen as ¬.
-var lineEndHyphen = regexp.MustCompile(` ?[-\x{2010}\x{2011}\x{ad}¬] *\r?\n\s*`)
+var lineEndHyphen = lazyregexp.New(` ?[-\x{2010}\x{2011}\x{ad}¬] *\r?\n\s*`)
 
 // Dehyphenate removes end-of-line hyphenation from text.
 func Dehyphenate(text string) string {
 	if !strings.Contains(text, "\n") {
 		return text
 	}
-	return lineEndHyphen.ReplaceAllString(text, "")
+	return lineEndHyphen().ReplaceAllString(text, "")
 }
 
 // CompoundTerm returns the compound term for two adjacent tokens that may also be written as one word:

@@ -2,12 +2,16 @@
 
 package analysis
 
-import "regexp"
+import (
+	"regexp"
+
+	"refdesk/cluster/desk/lazyregexp"
+)
 
 // Call number patterns: Dewey or UDC (914.82 QUI), and Library of Congress (QA76.73.P98).
 var (
-	deweyPattern = regexp.MustCompile(`(?:^|[\s(«"'])(\d{3}\.\d+(?:[\s/]+[A-Z]{2,4}\b)?)(?:[\s),;:?!»"']|\.?$|\.\s)`)
-	lccPattern   = regexp.MustCompile(`(?i)(?:^|[\s(«"'])([A-HJ-NP-VZ][A-Z]{0,2}\s?\d{1,4}(?:\.\d+)?\s?\.[A-Z]\d+(?:\s?\.?[A-Z]\d+)?)\b`)
+	deweyPattern = lazyregexp.New(`(?:^|[\s(«"'])(\d{3}\.\d+(?:[\s/]+[A-Z]{2,4}\b)?)(?:[\s),;:?!»"']|\.?$|\.\s)`)
+	lccPattern   = lazyregexp.New(`(?i)(?:^|[\s(«"'])([A-HJ-NP-VZ][A-Z]{0,2}\s?\d{1,4}(?:\.\d+)?\s?\.[A-Z]\d+(?:\s?\.?[A-Z]\d+)?)\b`)
 )
 
 // ShelfMarks returns the byte ranges of the call numbers in text.
@@ -16,7 +20,7 @@ func ShelfMarks(text string) (out [][2]int) {
 		return nil
 	}
 
-	for _, form := range []*regexp.Regexp{deweyPattern, lccPattern} {
+	for _, form := range []*regexp.Regexp{deweyPattern(), lccPattern()} {
 		for _, m := range form.FindAllStringSubmatchIndex(text, -1) {
 			out = append(out, [2]int{m[2], m[3]})
 		}

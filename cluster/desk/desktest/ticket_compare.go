@@ -14,7 +14,7 @@ import (
 
 // ticketHistory lists the fields of a ticket that record what has happened. An Undo restores all others.
 var ticketHistory = []string{
-	"Entries", "Updated", "ClosedAt", "OtherNames", "FormerDepartments", "LastChange", "Untagged",
+	"Entries", "Updated", "ClosedAt", "OtherNames", "FormerDepartments", "LastChange", "Untagged", "RemindedAt",
 	"Links",                 // tickets that were once merged stay related
 	"Quiet",                 // an announcement cannot be withdrawn
 	"Channel", "FirstReply", // derived from the entries on first use

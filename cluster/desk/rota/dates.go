@@ -6,13 +6,13 @@ import (
 	"cmp"
 	"fmt"
 	"math"
-	"regexp"
 	"strconv"
 	"strings"
 	"time"
 	"unicode"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/cluster/lib/textutil"
 )
 
@@ -52,7 +52,7 @@ func FormatLongDate(d desk.Day) string { return DateOf(d).Format("2 January 2006
 func ParseDate(text string) (desk.Day, error) { return ParseDateInOrder(text, UnknownOrder) }
 
 // trailingTime matches a time of day after a date.
-var trailingTime = regexp.MustCompile(`[t ]\d{1,2}:\d{2}.*$`)
+var trailingTime = lazyregexp.New(`[t ]\d{1,2}:\d{2}.*$`)
 
 // ParseDateInOrder is like ParseDate, but reads a numeric date such as 3/4/2027 in the given order.
 func ParseDateInOrder(text string, order DateOrder) (desk.Day, error) {
@@ -79,11 +79,11 @@ func parseBothOrders(text string) (day, month dateResult) {
 		return day, day
 	}
 
-	normalized := textutil.Fold(strings.TrimSpace(timeOfDay.ReplaceAllString(normalizeClock(text), " ")))
-	normalized = trailingTime.ReplaceAllString(normalized, "")
+	normalized := textutil.Fold(strings.TrimSpace(timeOfDay().ReplaceAllString(normalizeClock(text), " ")))
+	normalized = trailingTime().ReplaceAllString(normalized, "")
 	var numbers []int
 	namedMonth, first := 0, ""
-	for _, word := range dateTokens.FindAllString(normalized, -1) {
+	for _, word := range dateTokens().FindAllString(normalized, -1) {
 		n, err := strconv.Atoi(word)
 		if err != nil {
 			namedMonth = cmp.Or(MonthNamed(word), namedMonth) // a leading "mar." is a Tuesday
@@ -146,7 +146,7 @@ func notADate(text string) error {
 }
 
 // dateTokens matches runs of letters or digits.
-var dateTokens = regexp.MustCompile(`\pL+|\p{Nd}+`)
+var dateTokens = lazyregexp.New(`\pL+|\p{Nd}+`)
 
 // MonthNamed returns the number of an English, French, Spanish or German month name, or 0. word
 // must be normalized with textutil.Fold, and may be abbreviated to three letters.
@@ -233,7 +233,7 @@ func (s *DateSamples) Order() (DateOrder, error) {
 }
 
 // timeOfDay matches the time in a timestamp, with an optional UTC offset.
-var timeOfDay = regexp.MustCompile(`(?:^|[t ,])(\d{1,2}:\d{2})(?::(\d{2}))?(?:[.,]\d+)?( ?[ap]\.? ?m\.?)?(?: ?(?:utc|gmt)??(z|utc|gmt|[+-]\d{2}(?::?\d{2})?))?(?:$|[ ,])`)
+var timeOfDay = lazyregexp.New(`(?:^|[t ,])(\d{1,2}:\d{2})(?::(\d{2}))?(?:[.,]\d+)?( ?[ap]\.? ?m\.?)?(?: ?(?:utc|gmt)??(z|utc|gmt|[+-]\d{2}(?::?\d{2})?))?(?:$|[ ,])`)
 
 // ParseTimestamp parses a timestamp from an exported table. It uses zone unless the text has a UTC
 // offset. A missing time means midnight.
@@ -265,7 +265,7 @@ func ParseTimestamp(text string, order DateOrder, zone *time.Location) (time.Tim
 	}
 
 	minute, second := 0, 0
-	if m := timeOfDay.FindStringSubmatchIndex(normalized); m != nil {
+	if m := timeOfDay().FindStringSubmatchIndex(normalized); m != nil {
 		part := func(i int) string {
 			if m[2*i] < 0 {
 				return ""

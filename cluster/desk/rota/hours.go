@@ -5,13 +5,13 @@ package rota
 import (
 	"fmt"
 	"iter"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"unicode"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/cluster/lib/textutil"
 )
 
@@ -104,15 +104,15 @@ func isStored(stored []desk.OpeningSpan, days []int, times TimeRange) bool {
 
 // DashPattern matches any Unicode dash or minus sign with its surrounding spaces, so that callers can
 // normalise a range to a plain hyphen.
-var DashPattern = regexp.MustCompile(`[\s\p{Zs}]*[\p{Pd}−][\s\p{Zs}]*`)
+var DashPattern = lazyregexp.New(`[\s\p{Zs}]*[\p{Pd}−][\s\p{Zs}]*`)
 
 // spacedMeridiem matches the end of "9:00 am".
-var spacedMeridiem = regexp.MustCompile(`(\d)[\s\p{Zs}]+([ap]\.?m\b)`)
+var spacedMeridiem = lazyregexp.New(`(\d)[\s\p{Zs}]+([ap]\.?m\b)`)
 
 // scheduleTokens splits text into lowercase days, times and ranges, normalizing dashes to "-".
 func scheduleTokens(text string) iter.Seq[string] {
-	text = DashPattern.ReplaceAllString(strings.ToLower(text), "-")
-	text = spacedMeridiem.ReplaceAllString(strings.ReplaceAll(text, " to ", "-"), "$1$2")
+	text = DashPattern().ReplaceAllString(strings.ToLower(text), "-")
+	text = spacedMeridiem().ReplaceAllString(strings.ReplaceAll(text, " to ", "-"), "$1$2")
 	return strings.FieldsFuncSeq(text, func(r rune) bool { return unicode.IsSpace(r) || r == ',' || r == ';' })
 }
 

@@ -3,8 +3,9 @@
 package rota
 
 import (
-	"regexp"
 	"strings"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 const (
@@ -33,7 +34,7 @@ func ParseClockTime(text string) ClockTime {
 	return ClockTime{Minute: minute, Valid: valid, HasMeridiem: offset >= 0, padded: strings.HasPrefix(text, "0")}
 }
 
-var shortMeridiem = regexp.MustCompile(`(?i)\d ?[ap]$`)
+var shortMeridiem = lazyregexp.New(`(?i)\d ?[ap]$`)
 
 // NormalizeClockTime rewrites "noon", "9a" and "0930" in the forms that ParseClockTime accepts. It returns
 // other text unchanged.
@@ -45,10 +46,10 @@ func NormalizeClockTime(text string) string {
 		return "12am"
 	}
 
-	if shortMeridiem.MatchString(text) {
+	if shortMeridiem().MatchString(text) {
 		return text + "m"
 	}
-	return compactClock.ReplaceAllString(text, "$1:$2")
+	return compactClock().ReplaceAllString(text, "$1:$2")
 }
 
 // IsAmbiguous reports whether the time could be on either side of noon: it is from 1:00 to 12:59,

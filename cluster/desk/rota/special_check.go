@@ -4,10 +4,11 @@ package rota
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // The checks in this file reject lines that parse, but would not do what they say. They apply only
@@ -15,14 +16,16 @@ import (
 
 const weekdayPattern = `(?:mon|tues?|wed(?:nes)?|thu(?:rs?)?|fri|sat(?:ur)?|sun)`
 
+const weekdayWordPattern = `(?i)\b` + weekdayPattern + `(?:day)?\b`
+
 var (
-	weekdayWord = regexp.MustCompile(`(?i)\b` + weekdayPattern + `(?:day)?\b`)
+	weekdayWord = lazyregexp.New(weekdayWordPattern)
 
 	// someWeekdays matches "Saturdays", "Mon-Fri" and "every Friday", but not "Good Friday".
-	someWeekdays = regexp.MustCompile(`(?i)\b(?:weekdays|weekends|except|` + weekdayPattern + `days)\b|` +
-		`(?:^|\b(?:on|every|only) |` + weekdayWord.String() + ` ?(?:[-–/&]|to|and) ?)` + weekdayWord.String())
+	someWeekdays = lazyregexp.New(`(?i)\b(?:weekdays|weekends|except|` + weekdayPattern + `days)\b|` +
+		`(?:^|\b(?:on|every|only) |` + weekdayWordPattern + ` ?(?:[-–/&]|to|and) ?)` + weekdayWordPattern)
 
-	movableFeast = regexp.MustCompile(`(?i)\b(?:easter|good friday|ascension|pentecost|whitsun|thanksgiving)\b`)
+	movableFeast = lazyregexp.New(`(?i)\b(?:easter|good friday|ascension|pentecost|whitsun|thanksgiving)\b`)
 )
 
 // checkSpecialLine returns the problem with a line that was parsed as days, or "".
@@ -30,19 +33,19 @@ func checkSpecialLine(line string, days []SpecialHours) string {
 	dates := dateWords(line)
 	name := days[0].Name
 	isRange := slices.ContainsFunc(days, func(s SpecialHours) bool { return !s.First.Equal(s.Last) })
-	endsWithWeekday := weekdayWord.MatchString(dates[len(dates)-1])
-	if isRange && (endsWithWeekday || someWeekdays.MatchString(name)) {
+	endsWithWeekday := weekdayWord().MatchString(dates[len(dates)-1])
+	if isRange && (endsWithWeekday || someWeekdays().MatchString(name)) {
 		return "a range applies to every day in it; for hours that differ by weekday, use Add period, or list the dates, as in 7, 14 and 21 Aug 2027"
 	}
 
 	if days[0].First.Year() == 0 {
-		if feast := movableFeast.FindString(name); feast != "" {
+		if feast := movableFeast().FindString(name); feast != "" {
 			return feast + " is on a different date each year; add the year"
 		}
 		return ""
 	}
 
-	for _, word := range weekdayWord.FindAllString(strings.Join(dates, " "), -1) {
+	for _, word := range weekdayWord().FindAllString(strings.Join(dates, " "), -1) {
 		weekday, _ := ParseWeekday(word)
 		fallsOn := func(s SpecialHours) bool {
 			return int(s.First.Weekday()) == weekday || int(s.Last.Weekday()) == weekday

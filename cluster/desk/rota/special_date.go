@@ -4,10 +4,11 @@ package rota
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 const (
@@ -20,14 +21,14 @@ const (
 
 // Patterns for dates that share a month, such as "24-26 Dec", "24.-26.12." and "Dec 24 and 31".
 var (
-	daysThenMonth = regexp.MustCompile(`(?i)^(` + dayPattern + `(?:` + dayJoinPattern + dayPattern + `)+)` +
+	daysThenMonth = lazyregexp.New(`(?i)^(` + dayPattern + `(?:` + dayJoinPattern + dayPattern + `)+)` +
 		`( ` + monthPattern + yearPattern + `|\.\d\d?\.(?:\d{4})?)`)
-	monthThenDays = regexp.MustCompile(`(?i)^(` + monthPattern + `) (` + dayPattern + `(?:, ` + dayPattern + `)*` +
+	monthThenDays = lazyregexp.New(`(?i)^(` + monthPattern + `) (` + dayPattern + `(?:, ` + dayPattern + `)*` +
 		`(?: ?& ?|,? and )` + dayPattern + `|` + dayPattern + `(?: ?- ?| to )` + dayPattern + `)(` + yearPattern + `)[,:]?(?: |$)`)
-	dayNumber = regexp.MustCompile(`(?i)` + dayPattern)
+	dayNumber = lazyregexp.New(`(?i)` + dayPattern)
 
 	// tightRange matches two dates up to the hyphen that joins them, as in "24 Dec-1 Jan".
-	tightRange = regexp.MustCompile(`(?i)^((?:` + dayPattern + ` ` + monthPattern + `|` + monthPattern + ` ` +
+	tightRange = lazyregexp.New(`(?i)^((?:` + dayPattern + ` ` + monthPattern + `|` + monthPattern + ` ` +
 		dayPattern + `)` + yearPattern + `|\d\d?\.\d\d?\.(?:\d{4})?)-`)
 	spaceJoins = strings.NewReplacer("-", " - ", "&", " & ", ",", ", ")
 )
@@ -38,19 +39,19 @@ func expandDates(words []string) []string {
 	text := strings.Join(words, " ")
 
 	var days, month, rest string
-	if m := daysThenMonth.FindStringSubmatch(text); m != nil {
+	if m := daysThenMonth().FindStringSubmatch(text); m != nil {
 		days = m[1]
 		month = m[2]
 		rest = text[len(m[0]):]
-	} else if m := monthThenDays.FindStringSubmatch(text); m != nil {
+	} else if m := monthThenDays().FindStringSubmatch(text); m != nil {
 		days = m[2]
 		month = " " + m[1] + m[3]
 		rest = " " + text[len(m[0]):]
 	} else {
-		return strings.Fields(tightRange.ReplaceAllString(text, "$1 - "))
+		return strings.Fields(tightRange().ReplaceAllString(text, "$1 - "))
 	}
 
-	days = dayNumber.ReplaceAllStringFunc(spaceJoins.Replace(days), func(day string) string {
+	days = dayNumber().ReplaceAllStringFunc(spaceJoins.Replace(days), func(day string) string {
 		return strings.TrimSuffix(day, ".") + month
 	})
 	return strings.Fields(days + rest)
@@ -167,7 +168,7 @@ func parseSlashDate(text string, n int) (date time.Time, used int, problem strin
 	return date, 0, "there is no such date; write 25 Dec 2026 or 2026-12-25"
 }
 
-var monthWord = regexp.MustCompile(`(?i)^` + monthPattern + `$`)
+var monthWord = lazyregexp.New(`(?i)^` + monthPattern + `$`)
 
 // normalizeDate joins words, abbreviating months and dropping weekday names, trailing commas and
 // ordinal suffixes.
@@ -184,7 +185,7 @@ func normalizeDate(words []string) string {
 		if isOrdinal {
 			w = w[:len(w)-2]
 		}
-		if monthWord.MatchString(w) {
+		if monthWord().MatchString(w) {
 			w = w[:3]
 		}
 		out = append(out, w)
@@ -198,7 +199,7 @@ func normalizeDate(words []string) string {
 func isMarch(word string, date []string) bool {
 	hasMonth := func(w string) bool {
 		w = strings.TrimRight(w, ",:")
-		named := monthWord.MatchString(w) && w != word
+		named := monthWord().MatchString(w) && w != word
 		return named || strings.ContainsAny(strings.TrimSuffix(w, "."), "-./")
 	}
 	return strings.EqualFold(strings.TrimSuffix(word, "."), "mar") && !slices.ContainsFunc(date, hasMonth)

@@ -4,12 +4,12 @@ package rota
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // CheckSpecialHours validates text as the replacement for a department's stored special days. In addition to
@@ -47,23 +47,32 @@ func CheckSpecialHours(d desk.Department, stored, text string, today desk.Day) e
 
 var (
 	// weekdayInName matches "Black Friday" and "(Fri)", but not "Sun Yat-sen".
-	weekdayInName = regexp.MustCompile(`(?i)\b` + weekdayPattern + `(?:days?\b|\.?\)|\.?$)`)
+	weekdayInName = lazyregexp.New(`(?i)\b` + weekdayPattern + `(?:days?\b|\.?\)|\.?$)`)
 
 	// movingDay matches substitute days, and common closures that follow a lunar calendar or a term's weeks.
-	movingDay = regexp.MustCompile(`(?i)\b(?:observed|substitute|in lieu|(?:lunar|chinese) new year|eid|diwali|yom kippur|` +
+	movingDay = lazyregexp.New(`(?i)\b(?:observed|substitute|in lieu|(?:lunar|chinese) new year|eid|diwali|yom kippur|` +
 		`rosh hashanah|passover|mardi gras|(?:spring|fall|march) break|reading week)\b`)
 )
 
 // mondayHoliday is a holiday of the US, Canada or Britain that always falls on a Monday. On other dates
 // than these, which include its weekend, the name means a fixed holiday, as in "1 May Labour Day".
 type mondayHoliday struct {
-	name  *regexp.Regexp
-	dates []SpecialHours
+	name  lazyregexp.Regexp
+	dates string
 }
 
 func newMondayHoliday(names, dates string) mondayHoliday {
-	days, _, _ := leadingRanges(strings.Fields(dates))
-	return mondayHoliday{regexp.MustCompile(`(?i)\b(?:` + names + `)`), days}
+	return mondayHoliday{lazyregexp.New(`(?i)\b(?:` + names + `)`), dates}
+}
+
+// matches reports whether a name and its days mean this holiday.
+func (h mondayHoliday) matches(name string, days []SpecialHours) bool {
+	if !h.name().MatchString(name) {
+		return false
+	}
+
+	possible, _, _ := leadingRanges(strings.Fields(h.dates))
+	return overlap(days, possible)
 }
 
 var mondayHolidays = []mondayHoliday{
@@ -91,12 +100,12 @@ func checkYearly(line string) string {
 	}
 
 	name := days[0].Name
-	if weekdayInName.MatchString(name) || slices.ContainsFunc(dateWords(line), isWeekday) {
+	if weekdayInName().MatchString(name) || slices.ContainsFunc(dateWords(line), isWeekday) {
 		return "without a year it repeats every year, but not on that weekday; add the year"
 	}
 
-	moves := slices.ContainsFunc(mondayHolidays, func(h mondayHoliday) bool { return h.name.MatchString(name) && overlap(days, h.dates) })
-	if moves || movingDay.MatchString(name) {
+	moves := slices.ContainsFunc(mondayHolidays, func(h mondayHoliday) bool { return h.matches(name, days) })
+	if moves || movingDay().MatchString(name) {
 		return name + " is on a different date each year; add the year"
 	}
 	return ""
@@ -106,7 +115,7 @@ func checkYearly(line string) string {
 func isWeekday(word string) bool {
 	word = strings.TrimRight(word, ",:")
 	_, err := ParseWeekday(strings.ToLower(word))
-	return err == nil && !monthWord.MatchString(word)
+	return err == nil && !monthWord().MatchString(word)
 }
 
 // overlap reports whether two lists of yearly dates have a day in common.

@@ -6,8 +6,9 @@ import (
 	"cmp"
 	"fmt"
 	"iter"
-	"regexp"
 	"strings"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // ParseSpecialHours parses special days. Each line has dates, followed by optional hours and a name in
@@ -74,25 +75,25 @@ func specialLines(text string) iter.Seq2[int, string] {
 const timePattern = `\d\d?(?:[:.h]\d\d){0,2}(?: ?(?:[ap]\.m\.?|[ap]m\b|uhr\b|h\b))?`
 
 var (
-	longDash = regexp.MustCompile(`([\d.]|[ap]m|\s)[–—−]|[–—−](\d)`)
+	longDash = lazyregexp.New(`([\d.]|[ap]m|\s)[–—−]|[–—−](\d)`)
 
 	// HoursPattern matches a time range within text, such as "9-5pm" or "open 10:00 to 14:00". Its two
 	// groups are the start and the end. The dash must be an ASCII hyphen.
-	HoursPattern = regexp.MustCompile(`(?i)\b(?:(?:open|from|and) )*(` + timePattern + `)(?: ?- ?| to | until )(` + timePattern + `)`)
+	HoursPattern = lazyregexp.New(`(?i)\b(?:(?:open|from|and) )*(` + timePattern + `)(?: ?- ?| to | until )(` + timePattern + `)`)
 
-	closedWord = regexp.MustCompile(`(?i)\b(?:closed(?: all day)?|geschlossen|cerrad[oa]|gesloten|chius[oa])\b|\bfermée?`)
+	closedWord = lazyregexp.New(`(?i)\b(?:closed(?: all day)?|geschlossen|cerrad[oa]|gesloten|chius[oa])\b|\bfermée?`)
 
 	// These find what a name must not hide: other dates, parts of a day, and being open.
-	rangeThenMonth = regexp.MustCompile(`(?i)\b\d\d? ?- ?\d\d? ` + monthPattern + `( day)?`)
-	numberInName   = regexp.MustCompile(`\S*\d\S*`)
-	partOfDay      = regexp.MustCompile(`(?i)^to\b|\b(?:until|till|except|noon|midday|mornings?|afternoons?|evenings?|` +
+	rangeThenMonth = lazyregexp.New(`(?i)\b\d\d? ?- ?\d\d? ` + monthPattern + `( day)?`)
+	numberInName   = lazyregexp.New(`\S*\d\S*`)
+	partOfDay      = lazyregexp.New(`(?i)^to\b|\b(?:until|till|except|noon|midday|mornings?|afternoons?|evenings?|` +
 		`half[ -]day|lunch(?:time)?|early$|weekends|weekdays)\b`)
-	openWord = regexp.MustCompile(`(?i)\b(?:(?:re)?open(?:s|ing)?|clos(?:es?|ing)|hours|normal|usual)\b`)
+	openWord = lazyregexp.New(`(?i)\b(?:(?:re)?open(?:s|ing)?|clos(?:es?|ing)|hours|normal|usual)\b`)
 )
 
 // specialWords splits a line into words. A typographic dash next to a number becomes the word "-".
 func specialWords(line string) []string {
-	return strings.Fields(longDash.ReplaceAllString(line, "$1 - $2"))
+	return strings.Fields(longDash().ReplaceAllString(line, "$1 - $2"))
 }
 
 func parseSpecialLine(line string) (days []SpecialHours, problem string) {
@@ -102,12 +103,12 @@ func parseSpecialLine(line string) (days []SpecialHours, problem string) {
 	}
 
 	rest := strings.Join(words, " ")
-	if m := rangeThenMonth.FindStringSubmatch(rest); m != nil && m[1] == "" {
+	if m := rangeThenMonth().FindStringSubmatch(rest); m != nil && m[1] == "" {
 		return nil, fmt.Sprintf("%q could be dates or hours; put dates on their own line, or write 9:00-12:00", m[0])
 	}
 
 	var hours []Hours
-	for _, m := range HoursPattern.FindAllStringSubmatch(rest, -1) {
+	for _, m := range HoursPattern().FindAllStringSubmatch(rest, -1) {
 		h, problem := parseSpecialHours(m[1], m[2])
 		if problem != "" {
 			return nil, problem
@@ -115,15 +116,15 @@ func parseSpecialLine(line string) (days []SpecialHours, problem string) {
 		hours = append(hours, h)
 	}
 
-	closed := closedWord.MatchString(rest)
+	closed := closedWord().MatchString(rest)
 	name := specialName(rest)
 	switch {
 	case closed && len(hours) > 0:
 		return nil, `it has both hours and "closed"; give only the hours when you are open`
 	case hasStrayNumber(name, days[0]):
 		return nil, fmt.Sprintf("%q is not a time range; put dates first, and write hours as 9:00-12:00", name)
-	case len(hours) == 0 && partOfDay.MatchString(name),
-		len(hours) == 0 && !closed && openWord.MatchString(name):
+	case len(hours) == 0 && partOfDay().MatchString(name),
+		len(hours) == 0 && !closed && openWord().MatchString(name):
 		return nil, fmt.Sprintf(`%q is unclear; give the hours when you are open, such as 9:00-12:00, or just "closed"`, name)
 	}
 
@@ -162,8 +163,8 @@ func parseSpecialHours(opens, closes string) (h Hours, problem string) {
 
 // specialName returns text without its hours and the word "closed".
 func specialName(text string) string {
-	text = HoursPattern.ReplaceAllString(text, "")
-	text = closedWord.ReplaceAllString(text, "")
+	text = HoursPattern().ReplaceAllString(text, "")
+	text = closedWord().ReplaceAllString(text, "")
 	text = strings.Trim(strings.Join(strings.Fields(text), " "), "-:,;& ")
 	text = strings.TrimSuffix(text, " ()")
 	if strings.HasPrefix(text, "(") {
@@ -175,7 +176,7 @@ func specialName(text string) string {
 // hasStrayNumber reports whether a name has a number that could be a date or a time. The name may
 // repeat the line's own day or year, as in "4th of July".
 func hasStrayNumber(name string, s SpecialHours) bool {
-	for _, word := range numberInName.FindAllString(name, -1) {
+	for _, word := range numberInName().FindAllString(name, -1) {
 		word = strings.Trim(word, "(),")
 		number := normalizeDate([]string{word})
 		isOwnDay := number != word && number == s.First.Format("2")
@@ -195,7 +196,7 @@ func parseLegacySpecial(line string) []SpecialHours {
 	}
 
 	s.Name = strings.Join(words, " ")
-	for _, m := range HoursPattern.FindAllStringSubmatch(s.Name, -1) {
+	for _, m := range HoursPattern().FindAllStringSubmatch(s.Name, -1) {
 		from, to, err := parseSpan(m[1] + "-" + m[2])
 		if err != nil || to < from || !strings.HasPrefix(s.Name, m[1]) {
 			break

@@ -4,20 +4,21 @@ package rota
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 var (
-	shortYear = regexp.MustCompile(`\b(\d\d?/\d\d?/)(\d\d)\b`)
-	slashDate = regexp.MustCompile(`^\d\d?/\d\d?/\d+`)
+	shortYear = lazyregexp.New(`\b(\d\d?/\d\d?/)(\d\d)\b`)
+	slashDate = lazyregexp.New(`^\d\d?/\d\d?/\d+`)
 
 	// weekdayThenSlashDate matches a weekday at the start of a cell, which would become part of the name.
-	weekdayThenSlashDate = regexp.MustCompile(`(?i)(^|\t)` + weekdayPattern + `(?:day)?,?\s+(\d\d?/)`)
+	weekdayThenSlashDate = lazyregexp.New(`(?i)(^|\t)` + weekdayPattern + `(?:day)?,?\s+(\d\d?/)`)
 
-	lowerCaseWord = regexp.MustCompile(`^\p{Ll}+$`)
+	lowerCaseWord = lazyregexp.New(`^\p{Ll}+$`)
 )
 
 const (
@@ -33,8 +34,8 @@ func rewritePasted(line string) (rewritten, problem string) {
 		return line, ""
 	}
 
-	line = shortYear.ReplaceAllString(line, "${1}20$2")
-	line = weekdayThenSlashDate.ReplaceAllString(line, "$1$2")
+	line = shortYear().ReplaceAllString(line, "${1}20$2")
+	line = weekdayThenSlashDate().ReplaceAllString(line, "$1$2")
 	words := specialWords(line)
 	start := findDate(line, words)
 	if start <= 0 {
@@ -68,7 +69,7 @@ func runsIntoDate(line string, words []string, start int) bool {
 			return false
 		}
 	}
-	return lowerCaseWord.MatchString(words[start-1])
+	return lowerCaseWord().MatchString(words[start-1])
 }
 
 // findDate returns the index of the word at which a line's first date begins, or -1. A weekday belongs
@@ -80,10 +81,10 @@ func findDate(line string, words []string) int {
 	cellEnd := len(specialWords(firstCell))
 	for i, word := range words[:min(len(words), maxWordsBeforeDate+1)] {
 		setOff := i == 0 || i >= cellEnd || strings.TrimRight(words[i-1], "-:,;") != words[i-1]
-		if weekdayWord.MatchString(word) && !setOff {
+		if weekdayWord().MatchString(word) && !setOff {
 			continue
 		}
-		if slashDate.MatchString(word) || startsWithDate(expandDates(words[i:min(len(words), i+maxDateWords)])) {
+		if slashDate().MatchString(word) || startsWithDate(expandDates(words[i:min(len(words), i+maxDateWords)])) {
 			return i
 		}
 	}
@@ -106,7 +107,7 @@ func checkSecondDate(words []string) string {
 	switch {
 	case problem == "" && last.After(first) && first.Year() != 0:
 		return fmt.Sprintf("it has two dates; write a range as %s - %s, followed by its name", formatShortDate(first), formatShortDate(last))
-	case slashDate.MatchString(rest[0]):
+	case slashDate().MatchString(rest[0]):
 		return "it has two dates; " + rangeAdvice
 	}
 	return ""

@@ -5,20 +5,20 @@ package rota
 import (
 	"cmp"
 	"math"
-	"regexp"
 	"strconv"
 	"strings"
 	"time"
 
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/cluster/lib/textutil"
 )
 
 var (
 	// looseClock matches a trailing time without a colon: 14.35, 14h35, 2 pm or 14 Uhr.
-	looseClock   = regexp.MustCompile(`(^| )(\d{1,2})(?:(?:\.| ?h ?)(\d{2})( ?[ap]\.?m\.?)?(?: uhr)?|( ?[ap]\.?m\.?)| ?h| uhr)$`)
-	compactClock = regexp.MustCompile(`^([7-9]|[01]\d|2[0-4])([0-5]\d)$`) // 0930
-	dayFraction  = regexp.MustCompile(`^0[.,](?:\d|25|75|\d{3,})$`)
-	serialTime   = regexp.MustCompile(`^\d{5}[.,]\d+$`)
+	looseClock   = lazyregexp.New(`(^| )(\d{1,2})(?:(?:\.| ?h ?)(\d{2})( ?[ap]\.?m\.?)?(?: uhr)?|( ?[ap]\.?m\.?)| ?h| uhr)$`)
+	compactClock = lazyregexp.New(`^([7-9]|[01]\d|2[0-4])([0-5]\d)$`) // 0930
+	dayFraction  = lazyregexp.New(`^0[.,](?:\d|25|75|\d{3,})$`)
+	serialTime   = lazyregexp.New(`^\d{5}[.,]\d+$`)
 )
 
 // normalizeClock lowercases a timestamp and rewrites its time of day with a colon.
@@ -28,7 +28,7 @@ func normalizeClock(text string) string {
 		return text
 	}
 
-	if m := looseClock.FindStringSubmatch(text); m != nil {
+	if m := looseClock().FindStringSubmatch(text); m != nil {
 		return strings.TrimSuffix(text, m[0]) + m[1] + m[2] + ":" + cmp.Or(m[3], "00") + m[4] + m[5]
 	}
 	return text
@@ -36,15 +36,15 @@ func normalizeClock(text string) string {
 
 // SplitDateAndTime separates the date and the time of day in a cell. Either may be empty.
 func SplitDateAndTime(cell string) (date, clock string) {
-	if dayFraction.MatchString(cell) || serialTime.MatchString(cell) { // unformatted spreadsheet values
+	if dayFraction().MatchString(cell) || serialTime().MatchString(cell) { // unformatted spreadsheet values
 		days, fraction, _ := strings.Cut(strings.Replace(cell, ",", ".", 1), ".")
 		part, _ := strconv.ParseFloat("0."+fraction, 64) // the patterns ensure a number
 		at := time.Time{}.Add(time.Duration(math.Round(part*86400)) * time.Second)
 		return strings.TrimPrefix(days, "0"), at.Format(time.TimeOnly)
 	}
 
-	text := normalizeClock(compactClock.ReplaceAllString(cell, "$1:$2"))
-	m := timeOfDay.FindStringSubmatchIndex(text)
+	text := normalizeClock(compactClock().ReplaceAllString(cell, "$1:$2"))
+	m := timeOfDay().FindStringSubmatchIndex(text)
 	if m == nil {
 		return cell, ""
 	}

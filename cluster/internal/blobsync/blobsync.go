@@ -69,8 +69,11 @@ func (fs *Files) Connect(port *peer.Port) { fs.port = port }
 func (fs *Files) Run(ready <-chan struct{}) {
 	fs.life.Go(fs.scrubRegularly)
 	fs.life.Go(func() { fs.reconcile(ready) })
-	fs.life.Go(fs.runRemovals)
 }
+
+// StartRemovals starts deleting the files that Remove has scheduled. Call it once, when this node has
+// caught up: a replayed entry may remove a file to which a later one refers again.
+func (fs *Files) StartRemovals() { fs.life.Go(fs.runRemovals) }
 
 // RecordsChanged triggers a full reconciliation, for changes that produced no per-file events.
 func (fs *Files) RecordsChanged() { fs.recordsChanged.Set() }

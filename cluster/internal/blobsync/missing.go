@@ -25,6 +25,7 @@ const (
 // those that no record refers to. It does so when the node has caught up after its start, after it
 // has received a copy of the records, and hourly.
 func (fs *Files) reconcile(ready <-chan struct{}) {
+	started := time.Now()
 	if !lifetime.Wait(fs.ctx, ready) {
 		return
 	}
@@ -43,6 +44,10 @@ func (fs *Files) reconcile(ready <-chan struct{}) {
 			wait = lostFileInterval
 		}
 
+		// A file that was pinned just before the start may be one whose removal the stop interrupted.
+		if minAge == blob.GracePeriod {
+			minAge = min(minAge, time.Since(started))
+		}
 		if _, errForget := fs.ForgetUnreferenced(minAge); err == nil {
 			err = errForget
 		}

@@ -10,12 +10,13 @@ import (
 	"net/http"
 	"net/netip"
 	"net/url"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"syscall"
 	"time"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // reserved lists special-purpose networks that netip treats as global unicast.
@@ -97,12 +98,12 @@ func RetryAfter(value string, now time.Time) time.Duration {
 	return 0
 }
 
-var hostAndPort = regexp.MustCompile(`^([\pL\pN_.-]+|\[[^\s\]]+\]):[\w-]+$`)
+var hostAndPort = lazyregexp.New(`^([\pL\pN_.-]+|\[[^\s\]]+\]):[\w-]+$`)
 
 // IsServer reports whether address has the form host:port. The port may be a service name.
 func IsServer(address string) bool {
 	port, err := strconv.Atoi(address[strings.LastIndexByte(address, ':')+1:])
-	return hostAndPort.MatchString(address) && (err != nil || (port > 0 && port < 1<<16))
+	return hostAndPort().MatchString(address) && (err != nil || (port > 0 && port < 1<<16))
 }
 
 // HostOf returns the host of a URL, or "" if it has none.

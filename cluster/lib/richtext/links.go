@@ -9,6 +9,8 @@ import (
 	"unicode"
 
 	"golang.org/x/net/idna"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // Part is a run of plain text or a URL.
@@ -36,20 +38,26 @@ const (
 	urlPath = `[/?#](?:[^` + urlStop + `]|` + urlGroup + `|` + urlSegment + `)*`
 	urlLast = `(?:[^` + urlStop + `'’.,;:!?]|` + urlGroup + `)`
 	urlRest = urlHost + `(?:` + urlPath + `)?` + urlLast
+
+	urlOrWWWPattern = `(?i:https?://|\bwww\.[^./@'’` + urlStop + `]+\.)` + urlRest
 )
 
 var (
-	urlPattern   = regexp.MustCompile(URLPattern)
-	urlOrWWW     = regexp.MustCompile(`(?i:https?://|\bwww\.[^./@'’` + urlStop + `]+\.)` + urlRest)
-	openingQuote = regexp.MustCompile(`(?:^|[\s(=:])'`)
+	urlPattern   = lazyregexp.New(URLPattern)
+	urlOrWWW     = lazyregexp.New(urlOrWWWPattern)
+	openingQuote = lazyregexp.New(`(?:^|[\s(=:])'`)
 )
 
 // SplitLinks splits plain text into URLs and the text between them. An apostrophe ends a host name.
 // One at the end of a path belongs to the URL unless the text uses single quotes.
-func SplitLinks(text string) (parts []Part) { return splitAt(urlPattern, text) }
+func SplitLinks(text string) (parts []Part) { return splitAt(urlPattern(), text) }
+
+// SplitLinksAndWWW is like SplitLinks, but also finds addresses that start with "www.", which readers
+// can click too. LinkTarget returns their URL.
+func SplitLinksAndWWW(text string) (parts []Part) { return splitAt(urlOrWWW(), text) }
 
 func splitAt(pattern *regexp.Regexp, text string) (parts []Part) {
-	quoted := openingQuote.MatchString(text)
+	quoted := openingQuote().MatchString(text)
 
 	from := 0
 	for _, m := range pattern.FindAllStringIndex(text, -1) {
@@ -64,11 +72,11 @@ func splitAt(pattern *regexp.Regexp, text string) (parts []Part) {
 	return append(parts, Part{Text: text[from:]})
 }
 
-// linkTarget returns the URL for a match of urlOrWWW, given the text before it. It returns "" for a
-// "www." within an email address, a host name or a path.
-func linkTarget(before, match string) string {
+// LinkTarget returns the URL for a link from SplitLinksAndWWW, given the text before it. It returns ""
+// for a "www." within an email address, a host name or a path.
+func LinkTarget(before, match string) string {
 	switch {
-	case originPattern.MatchString(match):
+	case originPattern().MatchString(match):
 		return match
 	case !strings.EqualFold(match[:4], "www."), strings.TrimRight(before, `@./\-`) != before:
 		return ""
@@ -76,7 +84,7 @@ func linkTarget(before, match string) string {
 	return "https://" + match
 }
 
-var originPattern = regexp.MustCompile(`(?i)^https?://[^/?#]+`)
+var originPattern = lazyregexp.New(`(?i)^https?://[^/?#]+`)
 
 // checkURL reports whether a URL may become a link. It may not if a user name or invisible
 // characters could disguise its host. For a non-ASCII host, which could imitate another, it also
@@ -89,7 +97,7 @@ func checkURL(link string) (punycode string, ok bool) {
 		return "", true
 	}
 
-	origin, err := url.Parse(originPattern.FindString(link))
+	origin, err := url.Parse(originPattern().FindString(link))
 	if err != nil || origin.User != nil || origin.Hostname() == "" {
 		return "", false
 	}

@@ -3,18 +3,19 @@
 package richtext
 
 import (
-	"regexp"
 	"strconv"
 	"strings"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 var (
 	// inlineSyntax matches what ends with a character that CommonMark could take for markup. Its first
 	// alternative consumes underscores within a word, which are literal.
-	inlineSyntax = regexp.MustCompile("[\\pL\\pN]+(?:_+[\\pL\\pN]+)+|[\\\\*_`<~|]|\\][(:]|&#?\\w+;")
+	inlineSyntax = lazyregexp.New("[\\pL\\pN]+(?:_+[\\pL\\pN]+)+|[\\\\*_`<~|]|\\][(:]|&#?\\w+;")
 
 	// blockSyntax matches the start of a heading, quotation, list item or rule, up to its marker.
-	blockSyntax = regexp.MustCompile(`^(?:([#>+=-])|\d+([.)])(?:\s|$))`)
+	blockSyntax = lazyregexp.New(`^(?:([#>+=-])|\d+([.)])(?:\s|$))`)
 )
 
 // Markdown converts a message to CommonMark that reads the same. Bare URLs are not escaped.
@@ -35,8 +36,8 @@ func Markdown(m Message) string {
 // isMarkdownList reports whether b is a list that CommonMark would neither renumber nor nest.
 func (b block) isMarkdownList() bool {
 	for i, line := range b.lines {
-		item := listItemPattern.FindStringSubmatch(line)
-		if item == nil || blockSyntax.MatchString(item[2]) || (b.tag == "ol" && item[1] != strconv.Itoa(i+1)) {
+		item := listItemPattern().FindStringSubmatch(line)
+		if item == nil || blockSyntax().MatchString(item[2]) || (b.tag == "ol" && item[1] != strconv.Itoa(i+1)) {
 			return false
 		}
 	}
@@ -44,7 +45,7 @@ func (b block) isMarkdownList() bool {
 }
 
 func escapeBlockSyntax(line string) string {
-	m := blockSyntax.FindStringSubmatchIndex(line)
+	m := blockSyntax().FindStringSubmatchIndex(line)
 	if m == nil {
 		return line
 	}
@@ -63,6 +64,8 @@ func inlineMarkdown(text string, formatted bool) string {
 		switch {
 		case s.bold:
 			out.WriteString("**" + inlineMarkdown(s.text, true) + "**")
+		case s.italic:
+			out.WriteString("_" + inlineMarkdown(s.text, true) + "_")
 		case s.url != "":
 			out.WriteString("[" + inlineMarkdown(s.text, true) + "](" + s.url + ")")
 		default:
@@ -86,7 +89,7 @@ func escapeInline(text string) string {
 		if part.Link {
 			out.WriteString(part.Text)
 		} else {
-			out.WriteString(inlineSyntax.ReplaceAllStringFunc(part.Text, escape))
+			out.WriteString(inlineSyntax().ReplaceAllStringFunc(part.Text, escape))
 		}
 	}
 	return out.String()

@@ -3,15 +3,16 @@
 // Package richtext renders the text of ticket messages as HTML and as plain text.
 //
 // URLs become links, and "[picture: NAME]" becomes an image. Formatted text also has **bold**,
-// [text](url) and lists. This is deliberately not CommonMark, whose emphasis, escapes, code blocks and
-// list renumbering would corrupt search strings and network paths.
+// _italics_, [text](url) and lists. This is deliberately not CommonMark, whose emphasis, escapes, code
+// blocks and list renumbering would corrupt search strings and network paths.
 package richtext
 
 import (
 	"fmt"
 	"html"
-	"regexp"
 	"strings"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // Message is an untrusted text with its rendering options.
@@ -23,9 +24,11 @@ type Message struct {
 	Picture func(name string) string
 }
 
+const pictureMarkup = `\[picture: ((?:[^\[\]\n]|\[[^\[\]\n]*\])+)\]`
+
 var (
-	picturePattern  = regexp.MustCompile(`\[picture: ((?:[^\[\]\n]|\[[^\[\]\n]*\])+)\]`)
-	listItemPattern = regexp.MustCompile(`^(?:-|([1-9]\d{0,8})\.) +(\S.*)$`)
+	picturePattern  = lazyregexp.New(pictureMarkup)
+	listItemPattern = lazyregexp.New(`^(?:-|([1-9]\d{0,8})\.) +(\S.*)$`)
 )
 
 // HTML renders a message as a safe fragment. Formatted text becomes paragraphs and lists. Literal
@@ -97,7 +100,7 @@ func splitBlocks(text string) (blocks []block) {
 
 // blockTag returns the kind of block that a line belongs to, or "" for a blank line.
 func blockTag(line string) string {
-	item := listItemPattern.FindStringSubmatch(line)
+	item := listItemPattern().FindStringSubmatch(line)
 	switch {
 	case strings.TrimSpace(line) == "":
 		return ""
@@ -112,7 +115,7 @@ func blockTag(line string) string {
 // writeItems writes list items. They keep their numbers, because search steps refer to each other.
 func (m Message) writeItems(out *strings.Builder, lines []string) {
 	for _, line := range lines {
-		item := listItemPattern.FindStringSubmatch(line)
+		item := listItemPattern().FindStringSubmatch(line)
 		if number := item[1]; number != "" {
 			fmt.Fprintf(out, `<li value="%s">`, number)
 		} else {
@@ -130,7 +133,7 @@ func (m Message) literalHTML(text string) string {
 
 	var out strings.Builder
 	from := 0
-	for _, match := range picturePattern.FindAllStringSubmatchIndex(text, -1) {
+	for _, match := range picturePattern().FindAllStringSubmatchIndex(text, -1) {
 		name := text[match[2]:match[3]]
 		if src := m.Picture(name); src != "" {
 			out.WriteString(linkURLs(text[from:match[0]]) + imageHTML(src, name))
@@ -151,11 +154,11 @@ func imageHTML(src, name string) string {
 
 func linkURLs(text string) string {
 	var out strings.Builder
-	parts := splitAt(urlOrWWW, text)
+	parts := SplitLinksAndWWW(text)
 	for i, part := range parts {
 		fragment := html.EscapeString(part.Text)
 		if part.Link {
-			href := linkTarget(parts[i-1].Text, part.Text)
+			href := LinkTarget(parts[i-1].Text, part.Text)
 			if punycode, ok := checkURL(href); ok {
 				fragment = anchor(href, ` dir="ltr"`, fragment)
 				if punycode != "" {

@@ -12,7 +12,7 @@ import (
 
 var (
 	presentation = regexp.MustCompile(` (dir|target|rel|title|loading)="[^"<>]*"`)
-	allowedTag   = regexp.MustCompile(`</?(p|ul|ol|li|strong|br|a)>|<li value="\d+">|<a href="(?i:https?://|mailto:)[^"<>]+">`)
+	allowedTag   = regexp.MustCompile(`</?(p|ul|ol|li|strong|em|br|a)>|<li value="\d+">|<a href="(?i:https?://|mailto:)[^"<>]+">`)
 )
 
 func bareHTML(m Message) string { return presentation.ReplaceAllString(HTML(m), "") }
@@ -21,6 +21,8 @@ func TestFormattingLeavesOtherTextAsTyped(t *testing.T) {
 	for _, text := range []string{
 		"wom*n AND behavio*r", `\\print01\queue_a_b\`, "__init__", "# 1 AND #2", "    QA76.9", "> 2010", "* note", "`a`", "---",
 		"<b>&amp;", "2 ** 3 ** 4", "[1](a)", "[x](javascript:alert(1))", "007. Bond", "**** 1234", "[picture: a.png]",
+		"*phobi*", "my_file_name.pdf", "_draft_.pdf", `\\srv\_old_\a`, "/_a_/b", "_ana_@w.test", "_a_-b@w.test", "a _ b _ c", "___", "_a_b",
+		"[picture: _a_ b.png]", "_config.yml or_else",
 	} {
 		if got, want := bareHTML(Message{Text: text, Formatted: true}), "<p>"+html.EscapeString(text)+"</p>"; got != want {
 			t.Errorf("got HTML %q, want %q", got, want)
@@ -36,6 +38,11 @@ func TestMarkup(t *testing.T) {
 		{"**a\nb**\n\n**librar***", "<p><strong>a<br>b</strong></p><p><strong>librar*</strong></p>", "a\nb\n\nlibrar*"},
 		{"Try:\n3. a\n7. **b**\n- c", `<p>Try:</p><ol><li value="3">a</li><li value="7"><strong>b</strong></li></ol><ul><li>c</li></ul>`, "Try:\n3. a\n7. b\n- c"},
 		{"[**Emma**](https://w.test/E_(n))", `<p><a href="https://w.test/E_(n)"><strong>Emma</strong></a></p>`, "Emma <https://w.test/E_(n)>"},
+		{"See _Emma_, (_Ça ira!_) and _Emma_’s _a_b_.", "<p>See <em>Emma</em>, (<em>Ça ira!</em>) and <em>Emma</em>’s <em>a_b</em>.</p>", "See Emma, (Ça ira!) and Emma’s a_b."},
+		{"_a\nb_ _config _c_", "<p>_a<br>b_ _config <em>c</em></p>", "_a\nb_ _config c"},
+		{"_a **b**_ **_c_**", "<p><em>a <strong>b</strong></em> <strong><em>c</em></strong></p>", "a b c"},
+		{"[_E_](https://w.test/_a_)", `<p><a href="https://w.test/_a_"><em>E</em></a></p>`, "E <https://w.test/_a_>"},
+		{"_see https://w.test/a_ now_", `<p><em>see <a href="https://w.test/a_">https://w.test/a_</a> now</em></p>`, "see https://w.test/a_ now"},
 		{"**https://w.test**", `<p><strong><a href="https://w.test">https://w.test</a></strong></p>`, "https://w.test"},
 		{"https://w.test/**a**", `<p><a href="https://w.test/**a**">https://w.test/**a**</a></p>`, "https://w.test/**a**"},
 	} {
@@ -44,6 +51,15 @@ func TestMarkup(t *testing.T) {
 		}
 		if got := Plain(tc.text); got != tc.plain {
 			t.Errorf("got plain text %q, want %q", got, tc.plain)
+		}
+	}
+}
+
+func TestItalicsReachMarkdownOnlyIfFormatted(t *testing.T) {
+	const text = "_Emma_ by *phobi*"
+	for formatted, want := range map[bool]string{true: `_Emma_ by \*phobi\*`, false: `\_Emma\_ by \*phobi\*`} {
+		if got := Markdown(Message{Text: text, Formatted: formatted}); got != want {
+			t.Errorf("got %q, want %q", got, want)
 		}
 	}
 }
@@ -77,7 +93,7 @@ func assertSafe(t *testing.T, text string) {
 }
 
 func TestRandomTextIsEscapedAndKept(t *testing.T) {
-	pieces := []string{"**", "*", "[", "](", ")", "https://w.test/", "\n", "- ", "2. ", " ", "a", "<i>", `"`, `\`, "&"}
+	pieces := []string{"**", "*", "_", "[", "](", ")", "https://w.test/", "\n", "- ", "2. ", " ", "a", "<i>", `"`, `\`, "&"}
 	random := rand.New(rand.NewPCG(1, 2))
 	for range 1000 {
 		var text strings.Builder

@@ -9,11 +9,11 @@ import (
 	"net"
 	"net/netip"
 	"net/url"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/cluster/lib/egress"
 )
 
@@ -48,8 +48,8 @@ func (v *validator) require(ok bool, key, format string, args ...any) {
 }
 
 var (
-	hostName = regexp.MustCompile(`^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?(\.[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?)*$`)
-	nodeName = regexp.MustCompile(`^[a-z0-9][a-z0-9-]{0,31}$`)
+	hostName = lazyregexp.New(`^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?(\.[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?)*$`)
+	nodeName = lazyregexp.New(`^[a-z0-9][a-z0-9-]{0,31}$`)
 )
 
 // MaxName is the maximum length of the library's name in bytes.
@@ -214,11 +214,11 @@ func IsHost(s string) bool {
 	if ip, err := netip.ParseAddr(s); err == nil {
 		return ip.IsValid() && ip.Zone() == ""
 	}
-	return len(s) <= 253 && hostName.MatchString(s)
+	return len(s) <= 253 && hostName().MatchString(s)
 }
 
 // IsNodeID reports whether s is a valid node ID.
-func IsNodeID(s string) bool { return nodeName.MatchString(s) }
+func IsNodeID(s string) bool { return nodeName().MatchString(s) }
 
 // isOrigin reports whether s is scheme://host[:port] without a path.
 func isOrigin(s string) bool {

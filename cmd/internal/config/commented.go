@@ -6,13 +6,14 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // sampleLine matches a key of the sample with its value and its explanation.
-var sampleLine = regexp.MustCompile(`^([a-z_]+) = ("[^"]*"|\[[^]]*\]|[^ #]+)( *)(#.*)?$`)
+var sampleLine = lazyregexp.New(`^([a-z_]+) = ("[^"]*"|\[[^]]*\]|[^ #]+)( *)(#.*)?$`)
 
 // heading is the first line of a file that EncodeWithComments writes.
 const heading = "# refdesk: the configuration of one node. `refdesk config` prints every key with its default and\n" +
@@ -46,7 +47,7 @@ func (c *Config) EncodeWithComments() ([]byte, error) {
 			pendingHeader = "\n" + line + "\n"
 		}
 
-		m := sampleLine.FindStringSubmatch(line)
+		m := sampleLine().FindStringSubmatch(line)
 		if m == nil {
 			continue
 		}

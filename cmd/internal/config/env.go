@@ -9,9 +9,10 @@ import (
 	"io"
 	"os"
 	"reflect"
-	"regexp"
 	"slices"
 	"strings"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 const (
@@ -43,7 +44,7 @@ func FromEnv(environ []string) (values []EnvValue, unknown Problems, err error) 
 		name, value, _ := strings.Cut(entry, "=")
 		key, fromFile := envKey(name)
 		if key == "" {
-			if !serviceLink.MatchString(entry) {
+			if !serviceLink().MatchString(entry) {
 				unknown = append(unknown, misspelledEnv(name)...)
 			}
 			continue
@@ -97,7 +98,7 @@ func WithoutEnv(environ []string) []string {
 	})
 }
 
-var peerVariable = regexp.MustCompile(`^REFDESK_CLUSTER_PEERS_([A-Z0-9_-]+)_(ADDRESS|URL)$`)
+var peerVariable = lazyregexp.New(`^REFDESK_CLUSTER_PEERS_([A-Z0-9_-]+)_(ADDRESS|URL)$`)
 
 // envKey returns the key that a variable sets, or "". fromFile means that the variable names a file
 // that contains the value.
@@ -107,7 +108,7 @@ func envKey(name string) (key string, fromFile bool) {
 	}
 
 	name = strings.Replace(name, envPrefix+"CLOCK_", envPrefix+"CLOCKS_", 1)
-	if m := peerVariable.FindStringSubmatch(name); m != nil {
+	if m := peerVariable().FindStringSubmatch(name); m != nil {
 		return strings.ToLower("cluster.peers." + strings.ReplaceAll(m[1], "_", "-") + "." + m[2]), false
 	}
 	for _, key := range Keys() {
@@ -134,7 +135,7 @@ func isPathKey(key string) (found bool) {
 
 // serviceLink matches the variables that Kubernetes sets for each service in the namespace, such as
 // REFDESK_XMPP_SERVICE_HOST and REFDESK_XMPP_PORT=tcp://… for one called refdesk-xmpp.
-var serviceLink = regexp.MustCompile(`^\w+_(SERVICE_(HOST|PORT\w*)=|PORT=(tcp|udp|sctp)://|PORT_\d+_(TCP|UDP|SCTP))`)
+var serviceLink = lazyregexp.New(`^\w+_(SERVICE_(HOST|PORT\w*)=|PORT=(tcp|udp|sctp)://|PORT_\d+_(TCP|UDP|SCTP))`)
 
 // misspelledEnv reports an unknown variable that is in a known section or close to a known name.
 // Others are ignored, because deployment scripts use the prefix too.

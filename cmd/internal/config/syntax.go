@@ -7,18 +7,19 @@ import (
 	"errors"
 	"fmt"
 	"reflect"
-	"regexp"
 	"strings"
 
 	"github.com/pelletier/go-toml/v2"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // maxSyntaxErrors limits the syntax errors reported per file, since each needs another parse.
 const maxSyntaxErrors = 20
 
 var (
-	headerLine = regexp.MustCompile(`^\s*\[\s*([^\[\]]+?)\s*\]`)
-	valueLine  = regexp.MustCompile(`^\s*([A-Za-z0-9_.-]+)\s*=\s*(.*?)\s*$`)
+	headerLine = lazyregexp.New(`^\s*\[\s*([^\[\]]+?)\s*\]`)
+	valueLine  = lazyregexp.New(`^\s*([A-Za-z0-9_.-]+)\s*=\s*(.*?)\s*$`)
 )
 
 // dropSyntaxErrors blanks the lines whose values are invalid TOML and returns a problem for each.
@@ -65,7 +66,7 @@ func dropSyntaxErrors(name string, data []byte) (rest []byte, problems Problems,
 // sectionOf returns the name and header line of the section that contains line. Lines are 1-based.
 func sectionOf(lines [][]byte, line int) (name string, at int) {
 	for at = line; at > 0; at-- {
-		if m := headerLine.FindSubmatch(lines[at-1]); m != nil {
+		if m := headerLine().FindSubmatch(lines[at-1]); m != nil {
 			return string(m[1]), at
 		}
 	}
@@ -78,20 +79,20 @@ func explainDuplicate(lines [][]byte, line int) string {
 	section, head := sectionOf(lines, line)
 	if head == line {
 		for i := range line - 1 {
-			if m := headerLine.FindSubmatch(lines[i]); m != nil && string(m[1]) == section {
+			if m := headerLine().FindSubmatch(lines[i]); m != nil && string(m[1]) == section {
 				return fmt.Sprintf("the section [%s] is already defined on line %d; move these keys there and remove this line", section, i+1)
 			}
 		}
 		return ""
 	}
 
-	key := valueLine.FindSubmatch(lines[line-1])
+	key := valueLine().FindSubmatch(lines[line-1])
 	if key == nil {
 		return ""
 	}
 
 	for i := head; i < line-1; i++ {
-		if m := valueLine.FindSubmatch(lines[i]); m != nil && bytes.Equal(m[1], key[1]) {
+		if m := valueLine().FindSubmatch(lines[i]); m != nil && bytes.Equal(m[1], key[1]) {
 			return fmt.Sprintf("%s is already set on line %d; remove one of the two", key[1], i+1)
 		}
 	}
@@ -101,7 +102,7 @@ func explainDuplicate(lines [][]byte, line int) string {
 // explainBadValue returns the key and an error message for an invalid TOML value, such as an
 // unquoted string. It returns empty strings if the line is not a simple assignment.
 func explainBadValue(lines [][]byte, line int) (key, text string) {
-	m := valueLine.FindSubmatch(lines[line-1])
+	m := valueLine().FindSubmatch(lines[line-1])
 	if m == nil {
 		return "", ""
 	}

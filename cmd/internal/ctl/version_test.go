@@ -58,6 +58,9 @@ func TestArgumentsSinceCoversRecords(t *testing.T) {
 		"rota set":       reflect.TypeFor[desk.Shift](),
 	} {
 		for _, field := range reflect.VisibleFields(record) {
+			if field.Name == "EmailRules" { // the CLI can't set them, and only returns what the node gave it
+				continue
+			}
 			if since, _ := strconv.ParseUint(field.Tag.Get("since"), 10, 64); since > argumentsSince[cmd] {
 				t.Errorf("argumentsSince[%q] = %d, want %d for %s", cmd, argumentsSince[cmd], since, field.Name)
 			}

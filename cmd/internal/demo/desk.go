@@ -70,7 +70,8 @@ func (d Desk) Welcome() string {
 	b.WriteString(d.consortiumTour())
 	if d.SampleData {
 		b.WriteString("  The desk has a year of fictional sample data. Open Tickets and reply to “Survey map of 1921”,\n")
-		b.WriteString("  or open Transcripts and search for “late fee”.\n\n")
+		b.WriteString("  or open Transcripts and search for “late fee”.\n")
+		b.WriteString("  Type https://www.jstor.org/stable/1 in a reply to get its off-campus link.\n\n")
 	}
 
 	fmt.Fprintf(&b, "  Other staff accounts:\n")

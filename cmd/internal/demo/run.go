@@ -189,7 +189,7 @@ func (p *plan) seed(ctx context.Context) error {
 		d.TimeZone = s.zone.String()
 		if s.add("department "+d.ID, "department add", d) && i == 0 {
 			settings = setup.NewDesk()
-			replies = setup.DefaultSavedReplies()
+			replies = append(setup.DefaultSavedReplies(), taggingReply())
 		}
 	}
 
@@ -266,5 +266,15 @@ func (s *seeder) call(what, cmd string, args, result any) {
 		if ctl.Code(err) != string(desk.NoQuorum) || !lifetime.Sleep(ctx, 100*time.Millisecond) {
 			s.err = fmt.Errorf("%s: %w", what, err)
 		}
+	}
+}
+
+// taggingReply returns a saved reply that tags a question and selects Send and close.
+func taggingReply() desk.SavedReply {
+	return desk.SavedReply{
+		Name:   "renewed",
+		Text:   "I have renewed your loans. You can see the new due dates in your library account.",
+		Tags:   []string{"renewals"},
+		Status: desk.TicketClosed,
 	}
 }

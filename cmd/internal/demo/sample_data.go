@@ -43,7 +43,10 @@ func (p *plan) addSampleData(ctx context.Context) error {
 		{summerPart, addSamplePeriod},
 		{"notice for staff", addSampleStaffNotice},
 		{"featured FAQ", featureSampleFAQ},
+		{"off-campus links", addSampleLinkProxy},
 		{"FAQ history", addSampleFAQHistory},
+		{"subject librarian", addSampleLibrarian},
+		{"email rule", p.addSampleEmailRule},
 	})
 }
 
@@ -267,5 +270,11 @@ func sendSampleTexts(s *seeder) error {
 	} {
 		s.call("send a text", "sample sms", sms, nil)
 	}
+	return s.err
+}
+
+// addSampleLibrarian lets patrons ask for Ana, to whom the library's page then links.
+func addSampleLibrarian(s *seeder) error {
+	s.call("let patrons ask for ana", "sample askable", "ana", nil)
 	return s.err
 }

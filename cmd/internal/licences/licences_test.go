@@ -56,6 +56,23 @@ func modules(t *testing.T) (found []module) {
 	return found
 }
 
+// npmPackage is a package that the pages' scripts contain.
+type npmPackage struct{ Name, Version, Text string }
+
+// npmPackages reads the list that make generate writes, so that this test needs no npm.
+func npmPackages(t *testing.T) (found []npmPackage) {
+	t.Helper()
+	data, err := os.ReadFile("../../../gateway/web/ui/bundled.json")
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	if err := json.Unmarshal(data, &found); err != nil {
+		t.Fatal(err)
+	}
+	return found
+}
+
 // texts reads the licences and notices in a module's folder.
 func texts(t *testing.T, dir string) (out []string) {
 	t.Helper()
@@ -102,6 +119,11 @@ func TestTextIsComplete(t *testing.T) {
 		for _, text := range found {
 			use(m.Path, text)
 		}
+	}
+
+	for _, p := range npmPackages(t) {
+		fmt.Fprintf(&b, "%s %s (npm)\n", p.Name, p.Version)
+		use(p.Name, p.Text)
 	}
 
 	root, err := testenv.CommandContext(t.Context(), "go", "env", "GOROOT").Output()

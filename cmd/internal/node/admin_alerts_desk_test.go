@@ -47,13 +47,14 @@ type monitoredDesk struct {
 	emails []string // about problems
 }
 
-func newMonitoredDesk(t *testing.T) *monitoredDesk {
+func newMonitoredDesk(t *testing.T, settings ...string) *monitoredDesk {
 	d := &monitoredDesk{}
 	relay := smtp.NewServer(smtp.BackendFunc(func(*smtp.Conn) (smtp.Session, error) {
 		return &alertRelaySession{desk: d}, d.relayError()
 	}))
 
-	d.agingDesk = newAgingDesk(t, "mail.server="+serveUntilCleanup(t, relay.Serve, relay.Close), "xmpp.listen="+testenv.FreeAddr(t))
+	settings = append(settings, "mail.server="+serveUntilCleanup(t, relay.Serve, relay.Close), "xmpp.listen="+testenv.FreeAddr(t))
+	d.agingDesk = newAgingDesk(t, settings...)
 	d.healthTiming = &health.Timing{Interval: 100 * time.Millisecond, Lasting: time.Second, Recovery: 3 * time.Second}
 	d.setUpLibrary()
 
@@ -175,7 +176,7 @@ func (d *monitoredDesk) secretFile(path *string, secret string) (replace func(st
 	return replace
 }
 
-func (d *monitoredDesk) connectXMPP(account string) *xmpptest.Client {
+func (d *agingDesk) connectXMPP(account string) *xmpptest.Client {
 	c := xmpptest.Dial(d.t, d.cfg.XMPP.Listen, d.cfg.Desk.Domain)
 	c.Login(&tls.Config{InsecureSkipVerify: true}, account, adminPassword, d.newID())
 	c.Send("<presence/>")

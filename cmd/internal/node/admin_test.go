@@ -135,8 +135,9 @@ var adminCommands = map[string][]string{
 	"it has nothing to do with patrons' data": {
 		"status", "audit", "erase list", "job", "key change state", "department get", "department list", "rota get", "rota set", "setting get", "campus preview", "faq add", "faq list",
 		"faq picture", "upload", "canned list", "mail list", "mail test", "mail code", "staff list", "staff namesakes", "library link", "library list",
-		"department field", "library unowned", "library plan", "sample forward", "sample faq", "sample phrasing", "sample sms", "push test",
+		"department field", "library unowned", "library plan", "sample forward", "sample faq", "sample phrasing", "sample sms", "sample proxy", "push test",
 		"clock", "reload", "search model", "sms list", "sms test", "webhook list", "webhook test", "api-key list", "sample feature", "sample revision",
+		"sample askable",
 	},
 }
 

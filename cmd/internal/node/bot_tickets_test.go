@@ -28,7 +28,7 @@ func TestBotAssignsTicketsAndDiscardsDrafts(t *testing.T) {
 		{"t1", "Upstairs.", "Draft to kim@example.org"},
 		{"t1", "!resolve", "no command"},
 		{"t1", "!send", `Sending "Upstairs." to kim@example.org`},
-		{"t2", "!forward it@example.org Can you check?", "Forward 3"},
+		{"t2", "!forward it@example.org Can you check?", "forward 3 of ticket 2"},
 		{"t3", "!undo draft", "forward 3 was discarded"},
 		{"desk", "!assign 1 99 2 admin.", "Ticket 2 is now assigned to"},
 		{"desk", "!status", "0 tickets"},

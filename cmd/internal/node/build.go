@@ -128,6 +128,9 @@ func (n *Node) buildChat() error {
 
 			IsOwnAddress: n.mail.IsOwnAddress,
 			RetryAudit:   n.auditCounts.Retry,
+
+			OwnText:        n.mail.OwnText,
+			CopyAttachment: n.copyAttachment,
 		},
 		AdminNotice: func(ctx context.Context) string { return n.monitor.Notice(ctx) }, // the monitor is built later
 	}, n.store, n.events, n.hub.PublishStaffTyping)

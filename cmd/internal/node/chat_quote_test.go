@@ -46,7 +46,8 @@ func TestTicketOfChatShowsTheRealQuestion(t *testing.T) {
 	p := d.ask(studentAddress, "hi", "Do you have the tithe maps?")
 	p.greet("ana")
 
-	d.typeInClient("c1", "!ticket Maps", "Chat 1:", "Do you have the tithe maps?")
+	d.typeInClient("c1", "!ticket Maps", "is now ticket 2")
+	d.typeInClient("desk", "!history 2", "Chat 1:", "Do you have the tithe maps?")
 	d.as("ana", &desk.ReplyTicket{Ticket: 2, Text: "Yes."})
 	d.nextMail(desk.MailAnswer, "> hi\n> Do you have the tithe maps?")
 }

@@ -14,7 +14,7 @@ import (
 	"refdesk/bridge/mail"
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lib/testenv"
-	"refdesk/gateway/console"
+	"refdesk/gateway/stafftext"
 )
 
 const (
@@ -135,7 +135,7 @@ func TestProposalStopsUnseenChatReply(t *testing.T) {
 
 	chat := recordsOf[desk.Chat](d)[0]
 	left, err := desk.Get(t.Context(), d.node.ReplicatedStore(), desk.StaffActor("ana", ""), func(r desk.Reader) string {
-		return console.PatronLeftText(r, chat)
+		return stafftext.PatronLeftText(r, chat)
 	})
 	if want := "only once the new address is accepted"; err != nil || !strings.Contains(left, want) {
 		t.Errorf("got %q, %v in the chat, want %q in it", left, err, want)
@@ -153,7 +153,7 @@ func TestProposalStopsUnseenChatReply(t *testing.T) {
 	entries := recordsOf[desk.TicketEntry](d)
 	stopped := entries[slices.IndexFunc(entries, func(e *desk.TicketEntry) bool { return e.Mail == desk.OutFailed })]
 	history, err := desk.Get(t.Context(), d.node.ReplicatedStore(), desk.StaffActor("ana", ""), func(r desk.Reader) string {
-		return console.EntryText(r, "", stopped)
+		return stafftext.EntryText(r, "", stopped)
 	})
 	if want := "(stopped before sending)"; err != nil || !strings.Contains(history, want) {
 		t.Errorf("got %q, %v in the history, want %q in it", history, err, want)

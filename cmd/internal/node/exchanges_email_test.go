@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"refdesk/bridge/mail"
+	"refdesk/bridge/mail/mimeparse"
 )
 
 // replyAddress, in email.to or email.cc, stands for the Reply-To of the email that is answered.
@@ -148,7 +149,7 @@ func multipartOf(subtype, first, second string) string {
 func asHTML(text string) string { return strings.ReplaceAll(html.EscapeString(text), "\n", "<br>\n") }
 
 type quotedEmail struct {
-	from              mail.Address
+	from              mimeparse.Address
 	to, subject, text string
 }
 

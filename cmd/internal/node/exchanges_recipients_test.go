@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"refdesk/bridge/mail"
+	"refdesk/bridge/mail/mimeparse"
 	"refdesk/cluster/desk"
 )
 
@@ -229,7 +229,7 @@ func TestExchangeForwardedQuestion(t *testing.T) {
 func TestExchangeForwardedReply(t *testing.T) {
 	const vendor = "support@vendor.example"
 	message := func(from, to, text string) quotedEmail {
-		return quotedEmail{from: mail.Address{Name: displayNames[from], Addr: from}, to: to, subject: "Re: Census", text: text}
+		return quotedEmail{from: mimeparse.Address{Name: displayNames[from], Addr: from}, to: to, subject: "Re: Census", text: text}
 	}
 	replyTo := func(q quotedEmail, program mailProgram) quotedEmail {
 		quote, _ := program(q)

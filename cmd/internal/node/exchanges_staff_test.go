@@ -13,6 +13,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cmd/internal/node/adminapi"
 	"refdesk/gateway/console"
+	"refdesk/gateway/stafftext"
 )
 
 // anaTypes sends a message to the ticket's XMPP conversation, and checks the bot's response.
@@ -74,7 +75,7 @@ func botShows(want ...string) step {
 		entries := recordsOf[desk.TicketEntry](d.agingDesk)
 		text, err := desk.Get(d.t.Context(), d.node.ReplicatedStore(), desk.StaffActor("ana", ""), func(r desk.Reader) (text string) {
 			for _, e := range entries {
-				text += console.EntryText(r, "ana", e) + "\n"
+				text += stafftext.EntryText(r, "ana", e) + "\n"
 			}
 			return text
 		})

@@ -19,6 +19,7 @@ import (
 	"refdesk/cmd/internal/node/jobs"
 	"refdesk/cmd/internal/node/keyring"
 	"refdesk/cmd/internal/node/mailadapter"
+	"refdesk/gateway/console"
 	"refdesk/search/extract"
 )
 
@@ -87,3 +88,9 @@ func (n *Node) IndexAttachmentsInProcess() {
 
 // SetHealthTiming must be called before Run.
 func (n *Node) SetHealthTiming(timing health.Timing) { n.monitor.Timing = timing }
+
+// Console returns the console that the node's XMPP clients use.
+func (n *Node) Console() *console.Console { return n.router.Console() }
+
+// IsLinked reports whether the node is connected to the library's XMPP server.
+func (n *Node) IsLinked() bool { return n.link.Component.Status().Connected }

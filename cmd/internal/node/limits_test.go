@@ -241,7 +241,10 @@ func TestStaffSizeLimits(t *testing.T) {
 			return d.tryStaffForm(ticket+"/note", form)
 		}},
 		{"attachments", 20, func(n int) error { return reply(numbered(n)) }},
-		{"size of attachments", 10 << 20, func(n int) error { return reply(halves(n)) }},
+		{"size of a reply's file", 25 << 20, func(n int) error { return d.tryAsAdmin(d.multipartRequest(ticket+"/files", nil, letters(n))) }},
+		{"size of a reply's files", 50 << 20, func(n int) error {
+			return reply(append(slices.Repeat([]string{letters(10 << 20)}, 4), halves(n-40<<20)...))
+		}},
 		{"size of a forward's files", 10 << 20, func(n int) error {
 			return d.tryCommand("admin", &desk.ForwardTicket{
 				Ticket: p.ticket, To: []string{"it@campus.test"}, Subject: "Scans", Text: "Attached.", Files: upload(halves(n)),

@@ -14,6 +14,7 @@ import (
 	"github.com/emersion/go-smtp"
 
 	"refdesk/bridge/mail"
+	"refdesk/bridge/mail/mimeparse"
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lib/testenv"
 	"refdesk/cmd/internal/node/adminapi"
@@ -48,6 +49,12 @@ func newRoutingDesk(t *testing.T) *routingDesk {
 // deliver sends an email to the listener, for the local parts in to.
 func (d *routingDesk) deliver(email string, to ...string) {
 	d.t.Helper()
+	d.deliverFrom("sender@patron.test", email, to...)
+}
+
+// deliverFrom is like deliver, with an envelope sender. Only email whose From matches it is acknowledged.
+func (d *routingDesk) deliverFrom(sender, email string, to ...string) {
+	d.t.Helper()
 	client, err := smtp.Dial(d.cfg.Mail.Listen)
 	d.must(err)
 	defer client.Close()
@@ -56,7 +63,7 @@ func (d *routingDesk) deliver(email string, to ...string) {
 	for _, local := range to {
 		recipients = append(recipients, local+"@desk.test")
 	}
-	d.must(client.SendMail("sender@patron.test", recipients, strings.NewReader(email)))
+	d.must(client.SendMail(sender, recipients, strings.NewReader(email)))
 }
 
 // addAccount adds a mail account for some departments, and waits until the desk reads its mailbox.
@@ -288,7 +295,7 @@ func TestReplyWithAnotherDepartmentInCcNamesIt(t *testing.T) {
 		d.deliver(emailAbout(name), department)
 		d.as("admin", &desk.ReplyTicket{Ticket: ticket, Text: "Yes", State: desk.TicketPending})
 
-		var replyTo []mail.Address
+		var replyTo []mimeparse.Address
 		testenv.Eventually(t, "the desk has written", func() bool {
 			for _, m := range recordsOf[desk.MailOut](d.agingDesk) {
 				if m.Ticket == ticket {

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"refdesk/bridge/mail"
+	"refdesk/bridge/mail/mimeparse"
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lib/testenv"
 )
@@ -149,8 +150,8 @@ func TestReplyToErasedEmailIsFlagged(t *testing.T) {
 	testenv.Eventually(t, "the erasure is done", func() bool { return recordsOf[desk.Erasure](d)[0].Done != 0 })
 
 	e := d.replyQuoting(&mail.Message{
-		From:      []mail.Address{{Addr: p.email}},
-		To:        []mail.Address{{Addr: d.newPatron(openWork).email}},
+		From:      []mimeparse.Address{{Addr: p.email}},
+		To:        []mimeparse.Address{{Addr: d.newPatron(openWork).email}},
 		MessageID: first.MessageID,
 		Text:      first.Text,
 	})

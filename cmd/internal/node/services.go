@@ -158,6 +158,7 @@ func (n *Node) newMail(socket net.Listener) (*bridge.Bridge, error) {
 		IndexDir:   cfg.Desk.Dir,
 
 		CheckStaffReply: console.CheckEmailedReply,
+		SuggestsDanger:  danger.InText,
 		DNS:             net.DefaultResolver,
 		Capture:         n.isDemo(),
 	}

@@ -19,8 +19,8 @@ import (
 	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/node/adminapi"
 	"refdesk/cmd/internal/node/jobs"
-	"refdesk/gateway/console"
 	"refdesk/gateway/ops/adminops"
+	"refdesk/gateway/stafftext"
 )
 
 const patronPhone = "+" + phoneMarker + "1"
@@ -153,8 +153,8 @@ func TestSMSAlertsStaffOnDuty(t *testing.T) {
 	for account, want := range map[string]string{"ana": `^New ticket 1 \+.*by SMS.*\nReply 1 to open it\nNew text in ticket 1 .*\nReply 1 to open it\n$`, "ben": "^$"} {
 		got, err := desk.Get(t.Context(), d.node.ReplicatedStore(), desk.StaffActor(account, ""), func(r desk.Reader) (alerts string) {
 			for _, e := range events {
-				if text, ok := console.EventForXMPP(r, account, *e); ok && console.ShouldRing(r, account, *e) {
-					alerts += text + "\n"
+				if n := stafftext.EventForXMPP(r, account, *e); n.Alert {
+					alerts += n.Text + "\n"
 				}
 			}
 			return alerts

@@ -149,3 +149,15 @@ func (n *Node) xmppClientSettings() adminops.Connect {
 	}
 	return c
 }
+
+// copyAttachment implements console.Options.CopyAttachment.
+func (n *Node) copyAttachment(ctx context.Context, e *desk.TicketEntry, i int, key string) (*desk.AddFile, error) {
+	deps := tickets.Deps{Originals: &mailadapter.Originals{Blobs: n.store.Files}, Files: n.files}
+	up, err := deps.StoreAttachment(ctx, e, i)
+	if err != nil {
+		return nil, err
+	}
+
+	up.ID = key
+	return up.AttachmentCommand(""), nil
+}

@@ -22,7 +22,8 @@ for ARCH; do
 	tar -C dist/files/local/usr/local --sort=name --owner=0 --group=0 --numeric-owner -czf "$name.tar.gz" bin lib share
 	for kind in deb rpm; do $TOOL nfpm package -f $here/nfpm.yaml -p $kind -t dist; done
 	$TOOL cyclonedx-gomod bin -json -std -version "v$VERSION" -output dist/files/modules.json "$program"
-	jq --slurpfile models search/meaning/models.json -f $here/sbom.jq dist/files/modules.json >"$name.cdx.json"
+	jq --slurpfile models search/meaning/models.json --slurpfile npm gateway/web/ui/bundled.json \
+		-f $here/sbom.jq dist/files/modules.json >"$name.cdx.json"
 	rm -r dist/files
 done
 cp $here/Containerfile $here/compose.yaml $here/compose.nodes.yaml dist/

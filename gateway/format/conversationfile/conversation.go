@@ -5,13 +5,13 @@ package conversationfile
 import (
 	"cmp"
 	"math"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/cluster/desk/rota"
 	"refdesk/cluster/lib/textutil"
 	"refdesk/gateway/format/internal/htmltext"
@@ -304,4 +304,4 @@ func parseRating(cell, heading string) uint64 {
 	return uint64(math.Round(1 + (n-1)*4/(scale-1)))
 }
 
-var emailPattern = regexp.MustCompile(`^[^\s@<>,;:"()]+@[^\s@<>,;:"()]+$`)
+var emailPattern = lazyregexp.New(`^[^\s@<>,;:"()]+@[^\s@<>,;:"()]+$`)

@@ -11,12 +11,12 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/cluster/desk/rota"
 	"refdesk/gateway/format/sheet"
 )
@@ -128,7 +128,7 @@ func Read(r io.Reader, o Options) (*File, error) {
 		return f, err
 	}
 
-	if heading := f.heading("opened"); zonedHeading.MatchString(heading) {
+	if heading := f.heading("opened"); zonedHeading().MatchString(heading) {
 		f.Warn(0, "the heading «%.60s» names a time zone, but times without an offset are read in %s; "+
 			"if they differ, choose a department in the file's time zone, or add the offset to each time", heading, o.Zone)
 	}
@@ -202,7 +202,7 @@ func (f *File) mergedFields() []string {
 }
 
 // zonedHeading matches a time zone other than UTC. Abbreviations are too ambiguous to apply.
-var zonedHeading = regexp.MustCompile(`\b(?:[ECMP][SD]?T|CES?T|MES?Z|[BI]ST|AE[SD]T|Eastern|Central|Mountain|Pacific)\b|` +
+var zonedHeading = lazyregexp.New(`\b(?:[ECMP][SD]?T|CES?T|MES?Z|[BI]ST|AE[SD]T|Eastern|Central|Mountain|Pacific)\b|` +
 	`(?:UTC|GMT) ?[+-]|(?:America|Europe|Asia|Africa|Australia)/`)
 
 // detectKind infers chats or tickets from the columns. Wait times indicate chats. Details, answers,

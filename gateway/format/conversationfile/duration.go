@@ -4,11 +4,11 @@ package conversationfile
 
 import (
 	"cmp"
-	"regexp"
 	"strconv"
 	"strings"
 	"time"
 
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/gateway/format/sheet"
 )
 
@@ -16,9 +16,9 @@ import (
 const longestChat = 4 * time.Hour
 
 var (
-	groupedNumber = regexp.MustCompile(`^([1-9]\d{0,2}(?:[,.'’ ]\d{3})+)(?:[.,]\d{1,2})?$`)
-	durationPart  = regexp.MustCompile(`^(\d+(?:[,.'’ ]\d+)*) ?([a-z]*)[., ]*`)
-	clockDuration = regexp.MustCompile(`^(\d{1,5}):(\d{1,2})(?::(\d{1,2}))?(?:[.,]\d+)?$`)
+	groupedNumber = lazyregexp.New(`^([1-9]\d{0,2}(?:[,.'’ ]\d{3})+)(?:[.,]\d{1,2})?$`)
+	durationPart  = lazyregexp.New(`^(\d+(?:[,.'’ ]\d+)*) ?([a-z]*)[., ]*`)
+	clockDuration = lazyregexp.New(`^(\d{1,5}):(\d{1,2})(?::(\d{1,2}))?(?:[.,]\d+)?$`)
 )
 
 // readDuration parses the first value of field, or returns -1. plausible is the longest likely value.
@@ -47,7 +47,7 @@ func parseDuration(cell, heading string, plausible time.Duration) (d time.Durati
 	const maxDuration = 10 * 365 * 24 * time.Hour
 
 	heading = strings.ToLower(heading)
-	if m := clockDuration.FindStringSubmatch(cell); m != nil {
+	if m := clockDuration().FindStringSubmatch(cell); m != nil {
 		cell = m[1] + "m" + m[2] + "s"
 		if m[3] != "" || (strings.Contains(heading, "h:mm") && !strings.Contains(heading, ":ss")) {
 			cell = m[1] + "h" + m[2] + "m" + cmp.Or(m[3], "0") + "s"
@@ -56,7 +56,7 @@ func parseDuration(cell, heading string, plausible time.Duration) (d time.Durati
 
 	unit := sheet.HeadingUnit(heading, time.Second)
 	for rest := strings.TrimPrefix(strings.ToLower(cell), "pt"); rest != ""; unit /= 60 { // "1h30" continues in minutes
-		m := durationPart.FindStringSubmatch(rest)
+		m := durationPart().FindStringSubmatch(rest)
 		if m == nil {
 			return -1, false
 		}
@@ -66,7 +66,7 @@ func parseDuration(cell, heading string, plausible time.Duration) (d time.Durati
 		}
 
 		n, err := strconv.ParseFloat(strings.Replace(m[1], ",", ".", 1), 64)
-		if g := groupedNumber.FindStringSubmatch(m[1]); g != nil {
+		if g := groupedNumber().FindStringSubmatch(m[1]); g != nil {
 			whole, _ := strconv.ParseFloat(sheet.Key(g[1]), 64) // only digits remain
 			likely := whole*float64(unit) <= float64(plausible)
 			ambiguous = err == nil && (!likely || strings.Contains(m[1], "."))

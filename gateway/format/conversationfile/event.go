@@ -3,14 +3,15 @@
 package conversationfile
 
 import (
-	"regexp"
 	"strings"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 var (
 	// eventLine matches a line with a full timestamp but no speaker, such as "10:02:33 - Chat ended".
-	eventLine   = regexp.MustCompile(`(?m)^([\[(]?(?:[\d/.-]{6,10},? )?\d\d?:\d\d:\d\d(?: ?[AaPp][Mm])?(?:[\])]| -)) ([^:\n]+)$`)
-	renameEvent = regexp.MustCompile(`^[* ]*(.+) (?:is now known as|(?:has )?changed (?:their |his |her )?name to) (.+?)[*. ]*$`)
+	eventLine   = lazyregexp.New(`(?m)^([\[(]?(?:[\d/.-]{6,10},? )?\d\d?:\d\d:\d\d(?: ?[AaPp][Mm])?(?:[\])]| -)) ([^:\n]+)$`)
+	renameEvent = lazyregexp.New(`^[* ]*(.+) (?:is now known as|(?:has )?changed (?:their |his |her )?name to) (.+?)[*. ]*$`)
 )
 
 // eventAuthor is one of systemNames.
@@ -18,10 +19,10 @@ const eventAuthor = "System"
 
 // labelEvents gives events an author, so that they do not become part of the previous message.
 func labelEvents(text string) string {
-	if !mayHaveEvents(text) || !timedPrefix.MatchString(text) {
+	if !mayHaveEvents(text) || !timedPrefix().MatchString(text) {
 		return text
 	}
-	return eventLine.ReplaceAllString(text, "$1 "+eventAuthor+": $2")
+	return eventLine().ReplaceAllString(text, "$1 "+eventAuthor+": $2")
 }
 
 // mayHaveEvents is a fast precondition for eventLine, whose last colon is that before the seconds.
@@ -41,7 +42,7 @@ func (s *speakers) followRenames(messages []message) {
 		if msg.author != eventAuthor {
 			continue
 		}
-		m := renameEvent.FindStringSubmatch(msg.text)
+		m := renameEvent().FindStringSubmatch(msg.text)
 		if m == nil {
 			continue
 		}

@@ -3,11 +3,11 @@
 package conversationfile
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/cluster/desk/rota"
 	"refdesk/gateway/format/sheet"
 )
@@ -101,8 +101,8 @@ func Headings() sheet.Headings {
 }
 
 var (
-	openedHeading = regexp.MustCompile(`open|creat|start|receiv|submit|asked|logged|initiat|reported`)
-	endedHeading  = regexp.MustCompile(`clos|solved|ended|finish|complet`)
+	openedHeading = lazyregexp.New(`open|creat|start|receiv|submit|asked|logged|initiat|reported`)
+	endedHeading  = lazyregexp.New(`clos|solved|ended|finish|complet`)
 )
 
 // detectColumns recognises the columns under home-made headings.
@@ -118,7 +118,7 @@ func detectColumns(t *sheet.Table, now time.Time) {
 func detectTimestamps(t *sheet.Table, now time.Time) {
 	relevant := func(h string) bool {
 		key := sheet.Key(h)
-		return openedHeading.MatchString(key) || endedHeading.MatchString(key)
+		return openedHeading().MatchString(key) || endedHeading().MatchString(key)
 	}
 	if !slices.ContainsFunc(t.Report().Unread, relevant) {
 		return // saves a pass over the file
@@ -127,9 +127,9 @@ func detectTimestamps(t *sheet.Table, now time.Time) {
 	t.Detect(func(heading, cell string) string {
 		var field string
 		switch {
-		case !t.Has("opened", "sent") && openedHeading.MatchString(heading):
+		case !t.Has("opened", "sent") && openedHeading().MatchString(heading):
 			field = "opened"
-		case !t.Has("ended") && endedHeading.MatchString(heading):
+		case !t.Has("ended") && endedHeading().MatchString(heading):
 			field = "ended"
 		default:
 			return ""

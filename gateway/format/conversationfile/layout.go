@@ -4,18 +4,18 @@ package conversationfile
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/gateway/format/sheet"
 )
 
 // conversationHeading matches the key of a heading that names a conversation rather than a row, a
 // patron or a desk.
-var conversationHeading = regexp.MustCompile(`^(?:chat|ticket|conversation|thread|case|session|transcript)+(?:id|no|nr|number|ref)?$`)
+var conversationHeading = lazyregexp.New(`^(?:chat|ticket|conversation|thread|case|session|transcript)+(?:id|no|nr|number|ref)?$`)
 
 // layoutSample holds the leading rows of a table, which show whether it has one row per message.
 type layoutSample struct {
@@ -89,7 +89,7 @@ func (f *File) chooseLayout() *File {
 	authorChosen := slices.ContainsFunc(l.columns, func(c sheet.SampledColumn) bool {
 		return c.Holds == "author" && t.DefaultField(c.Heading) != "author"
 	})
-	named := conversationHeading.MatchString(sheet.Key(l.id.Heading))
+	named := conversationHeading().MatchString(sheet.Key(l.id.Heading))
 	hasSender := slices.ContainsFunc(l.senders, func(c sheet.SampledColumn) bool { return c.Holds != "staff" })
 	mayBePatronID := !named && (!hasSender || (t.Has("name") && l.senders[0].Holds != "name"))
 	joined := l.joined(f)
@@ -208,7 +208,7 @@ func (f *File) noteDoubtfulJoin(heading string) {
 func (s *layoutSample) findID() (id sheet.SampledColumn, ok bool) {
 	var named, generic, unknown []sheet.SampledColumn
 	for _, c := range s.columns {
-		isNamed := conversationHeading.MatchString(sheet.Key(c.Heading))
+		isNamed := conversationHeading().MatchString(sheet.Key(c.Heading))
 		switch {
 		case isNamed && (c.Holds == "id" || ((c.Holds == "" || c.Holds == "transcript") && c.MostlyMatches(isCode))):
 			named = append(named, c)
@@ -304,7 +304,7 @@ func (s *layoutSample) isConversation(id sheet.SampledColumn) bool {
 	}
 
 	key := sheet.Key(id.Heading)
-	maySpanDays := conversationHeading.MatchString(key) && key != "session"
+	maySpanDays := conversationHeading().MatchString(key) && key != "session"
 	related := 0
 	for _, r := range s.repeats {
 		if maySpanDays || day(r.row) == day(r.first) {

@@ -100,7 +100,7 @@ func (c *conversation) inferParticipants(msg message, l *desk.ImportedMessage) {
 		if desk.ValidEmail(msg.email) { // the first row may have a staff member's
 			c.Email = msg.email
 		}
-		if c.Email == "" && emailPattern.MatchString(msg.author) {
+		if c.Email == "" && emailPattern().MatchString(msg.author) {
 			c.Email = msg.author
 		}
 	case l.From == desk.FromStaff && !l.Note && c.Claimed == 0 && (c.rowPerMessage || !c.ticket):

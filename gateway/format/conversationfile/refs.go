@@ -3,12 +3,12 @@
 package conversationfile
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/gateway/format/sheet"
 )
 
@@ -66,7 +66,7 @@ type Identity struct {
 }
 
 // letterID matches an ID without the digits that desk.AppendSourceRefs requires, as HESK generates some.
-var letterID = regexp.MustCompile(`^[A-Z]+(?:-[A-Z]+)+$`)
+var letterID = lazyregexp.New(`^[A-Z]+(?:-[A-Z]+)+$`)
 
 // IdentityAt returns the identity of conversation n. Unlike At, it parses no messages.
 func (f *File) IdentityAt(n int) (id Identity) {
@@ -87,7 +87,7 @@ func (f *File) IdentityAt(n int) (id Identity) {
 
 	id.Number, _ = strconv.ParseUint(cell, 10, 64) // 0 if it is not a number
 	id.IsExport = f.table.Has("kind") && sheet.Key(f.heading("id")) == "number"
-	id.Letters = letterID.MatchString(cell)
+	id.Letters = letterID().MatchString(cell)
 	if id.Letters {
 		cell += "-1"
 	}

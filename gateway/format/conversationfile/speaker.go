@@ -5,12 +5,12 @@ package conversationfile
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/cluster/lib/textutil"
 	"refdesk/gateway/format/sheet"
 )
@@ -25,7 +25,7 @@ var (
 		"auskunft bibliothek bibliothekar bibliothekarin bibliotheque bibliothecaire " +
 		"biblioteca bibliotecario bibliotecaria agente")
 
-	staffGreeting = regexp.MustCompile(`(?:can|may) (?:i|we) (?:help|assist|do for)|^welcome|welcome to|one moment|` +
+	staffGreeting = lazyregexp.New(`(?:can|may) (?:i|we) (?:help|assist|do for)|^welcome|welcome to|one moment|` +
 		`for (?:contacting|waiting|your question)|willkommen|ich (?:ihnen |dir )?helfen|bienven|vous aider|puedo ayudar`)
 )
 
@@ -187,7 +187,7 @@ func (c *conversation) inferPatron(f *File, unknown []*speaker, staffSpoke bool)
 	count := func(x *speaker) int { return f.authorCounts[sheet.Key(x.name)] }
 
 	candidates := slices.DeleteFunc(slices.Clone(unknown), func(x *speaker) bool {
-		return staffGreeting.MatchString(textutil.Fold(x.first))
+		return staffGreeting().MatchString(textutil.Fold(x.first))
 	})
 	if len(candidates) == 0 {
 		return nil, !named

@@ -5,13 +5,13 @@ package conversationfile
 import (
 	"errors"
 	"iter"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 	"unicode/utf8"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/cluster/desk/rota"
 	"refdesk/cluster/lib/textutil"
 	"refdesk/gateway/format/sheet"
@@ -19,19 +19,19 @@ import (
 
 // timedPrefix matches the start of a transcript message, such as "10:02:33 - Mia: " or "[3/14/2026
 // 10:02 AM] Ana Ruiz (note): ".
-var timedPrefix = regexp.MustCompile(`(?m)^[\[(]?(?:(\d{4}-\d{2}-\d{2}|\d{1,2}[/.-]\d{1,2}[/.-]\d{2,4}),?[ T]+)?(\d{1,2}:\d{2}(?::\d{2})?(?: ?[AaPp]\.?[Mm]\.?)?)[\])]?[ ,|–—-]*([^:\n]{1,100}):(?: |$)`)
+var timedPrefix = lazyregexp.New(`(?m)^[\[(]?(?:(\d{4}-\d{2}-\d{2}|\d{1,2}[/.-]\d{1,2}[/.-]\d{2,4}),?[ T]+)?(\d{1,2}:\d{2}(?::\d{2})?(?: ?[AaPp]\.?[Mm]\.?)?)[\])]?[ ,|–—-]*([^:\n]{1,100}):(?: |$)`)
 
 // untimedPrefix matches the start of a message without a timestamp, such as "Mia: ".
-var untimedPrefix = regexp.MustCompile(`(?m)^([^:\n]{1,40}): `)
+var untimedPrefix = lazyregexp.New(`(?m)^([^:\n]{1,40}): `)
 
 var (
 	// LibraryH3lp can export a transcript without line breaks.
-	runOnStart  = regexp.MustCompile(`^\d\d?:\d\d ?[AP]M [^\s:]+: `)
-	runOnPrefix = regexp.MustCompile(`\n?((?:0\d|1[0-2]|\d):\d\d(?:[AP]M [^\s:]+| [AP]M [^\s:]+@[^\s:]+): )`)
+	runOnStart  = lazyregexp.New(`^\d\d?:\d\d ?[AP]M [^\s:]+: `)
+	runOnPrefix = lazyregexp.New(`\n?((?:0\d|1[0-2]|\d):\d\d(?:[AP]M [^\s:]+| [AP]M [^\s:]+@[^\s:]+): )`)
 	// ircPrefix matches "[10:02] <Mia> ".
-	ircPrefix = regexp.MustCompile(`(?m)^([\[(]?[\d/. -]*\d:\d\d[\d: APMapm]*[\])]?) <([^<>:\n]{1,60})>:? `)
+	ircPrefix = lazyregexp.New(`(?m)^([\[(]?[\d/. -]*\d:\d\d[\d: APMapm]*[\])]?) <([^<>:\n]{1,60})>:? `)
 	// nameFirstPrefix matches "Mia (10:02): ".
-	nameFirstPrefix = regexp.MustCompile(`(?m)^([^\s:(\[][^:\n(\[]{0,60}) [(\[]((?:[\d/.-]{6,10},? )?\d\d?:\d\d(?::\d\d)?(?: ?[AaPp][Mm])?)[)\]]:?(?: |$)`)
+	nameFirstPrefix = lazyregexp.New(`(?m)^([^\s:(\[][^:\n(\[]{0,60}) [(\[]((?:[\d/.-]{6,10},? )?\d\d?:\d\d(?::\d\d)?(?: ?[AaPp][Mm])?)[)\]]:?(?: |$)`)
 
 	// fieldLabels start a line within a message, although they look like an untimed prefix.
 	fieldLabels = sheet.NewVocabulary("note nb ps tip example title author isbn issn doi url link year journal callnumber " +
@@ -43,28 +43,28 @@ var (
 func normalizePrefixes(text string) string {
 	first, _, _ := strings.Cut(text, "\n")
 	switch {
-	case runOnStart.MatchString(first):
-		return strings.TrimSpace(runOnPrefix.ReplaceAllString(text, "\n$1"))
-	case ircPrefix.MatchString(first):
-		return ircPrefix.ReplaceAllString(text, "$1 $2: ")
-	case nameFirstPrefix.MatchString(first):
-		return nameFirstPrefix.ReplaceAllString(text, "[$2] $1: ")
+	case runOnStart().MatchString(first):
+		return strings.TrimSpace(runOnPrefix().ReplaceAllString(text, "\n$1"))
+	case ircPrefix().MatchString(first):
+		return ircPrefix().ReplaceAllString(text, "$1 $2: ")
+	case nameFirstPrefix().MatchString(first):
+		return nameFirstPrefix().ReplaceAllString(text, "[$2] $1: ")
 	}
 	return text
 }
 
 // wordyTimestamp matches the timestamps that timedPrefix does not: "( 1m 4s )", "[Mon, 2 March
 // 2026 10:02]" and "2026-03-02T10:02:00Z".
-var wordyTimestamp = regexp.MustCompile(`(?m)^(?:\((?: \d+[hms])+ \)|[\[(][\d ]*\pL{3}[^\])\n]{1,40}:\d\d[^\])\n]{0,12}[\])]|` +
+var wordyTimestamp = lazyregexp.New(`(?m)^(?:\((?: \d+[hms])+ \)|[\[(][\d ]*\pL{3}[^\])\n]{1,40}:\d\d[^\])\n]{0,12}[\])]|` +
 	`[\[(]?\d{4}-\d\d-\d\d[T ][\d:.]+(?:Z| UTC| ?[+-]\d\d:?\d\d)[\])]?) `)
 
 // normalizeTimestamps rewrites each wordyTimestamp as a local date and time.
 func normalizeTimestamps(text string, opened time.Time, o Options) string {
-	if first, _, _ := strings.Cut(text, "\n"); timedPrefix.MatchString(first) && !wordyTimestamp.MatchString(first) {
+	if first, _, _ := strings.Cut(text, "\n"); timedPrefix().MatchString(first) && !wordyTimestamp().MatchString(first) {
 		return text // any others were pasted into a message
 	}
 
-	return wordyTimestamp.ReplaceAllStringFunc(text, func(prefix string) string {
+	return wordyTimestamp().ReplaceAllStringFunc(text, func(prefix string) string {
 		stamp := strings.Trim(prefix, "[]() ")
 		elapsed, err := time.ParseDuration(strings.ReplaceAll(stamp, " ", ""))
 		at := opened.Add(elapsed)
@@ -87,7 +87,7 @@ func findTimedPrefixes(text string) [][]int {
 	var prefixes [][]int
 	offset := 0
 	for line := range strings.Lines(text) {
-		if m := timedPrefix.FindStringSubmatchIndex(line); m != nil {
+		if m := timedPrefix().FindStringSubmatchIndex(line); m != nil {
 			for i := range m {
 				if m[i] >= 0 {
 					m[i] += offset
@@ -107,7 +107,7 @@ func findTimedPrefixes(text string) [][]int {
 // isTranscript reports whether text starts with a speaker's name, unlike a single message.
 func isTranscript(text string) bool {
 	first, _, _ := strings.Cut(normalizePrefixes(text), "\n")
-	return timedPrefix.MatchString(first) || len(splitUntimed(text, time.Time{})) > 1
+	return timedPrefix().MatchString(first) || len(splitUntimed(text, time.Time{})) > 1
 }
 
 // splitTranscript splits a transcript into messages.
@@ -207,7 +207,7 @@ func messageTime(day, clock string, last time.Time, o Options) time.Time {
 // splitUntimed splits a transcript that has author names but no timestamps. If it has neither, it
 // becomes a single system message.
 func splitUntimed(text string, opened time.Time) (out []message) {
-	prefixes := slices.DeleteFunc(untimedPrefix.FindAllStringSubmatchIndex(text, -1), func(m []int) bool {
+	prefixes := slices.DeleteFunc(untimedPrefix().FindAllStringSubmatchIndex(text, -1), func(m []int) bool {
 		name := text[m[2]:m[3]]
 		return fieldLabels.Has(name) || strings.Count(name, " ") > 3
 	})

@@ -4,15 +4,15 @@ package conversationfile
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/gateway/format/sheet"
 )
 
 // subjectHeading matches the headings of the field "question" that stand for a subject line.
-var subjectHeading = regexp.MustCompile(`subject|title|summary|betreff|titel|sujet|objet|titre|asunto|titulo`)
+var subjectHeading = lazyregexp.New(`subject|title|summary|betreff|titel|sujet|objet|titre|asunto|titulo`)
 
 // ambiguousTitles are headings that, next to a subject, may mean the patron's job title, as in Freshdesk.
 var ambiguousTitles = sheet.NewVocabulary("title titel titre titulo")
@@ -25,7 +25,7 @@ func (c *conversation) readSubject(f *File, row sheet.Row) (subject string, ques
 
 	for heading, cell := range row.Texts("question") {
 		switch text := c.plainText(cell); {
-		case subject == "" && subjectHeading.MatchString(sheet.Key(heading)):
+		case subject == "" && subjectHeading().MatchString(sheet.Key(heading)):
 			subject = text
 		case text == "", text == subject, slices.Contains(questions, text):
 		case ambiguousTitles.Has(heading):
@@ -110,7 +110,7 @@ func unreadMessages(t *sheet.Table) (unread []sheet.SampledColumn) {
 	_, columns := t.Sample()
 	for _, c := range columns {
 		switch {
-		case c.Holds == "transcript" && !c.MostlyMatches(isCode), c.Holds == "question" && !subjectHeading.MatchString(sheet.Key(c.Heading)):
+		case c.Holds == "transcript" && !c.MostlyMatches(isCode), c.Holds == "question" && !subjectHeading().MatchString(sheet.Key(c.Heading)):
 			return nil
 		case c.Holds == "" && c.IsProse():
 			unread = append(unread, c)

@@ -4,22 +4,22 @@ package conversationfile
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/gateway/format/sheet"
 )
 
 // mailbox matches an email address with an optional display name.
-var mailbox = regexp.MustCompile(`(?:("[^"]*"|[^,;<>"@]*?)\s*<)?([^\s@<>,;:"()]+@[^\s@<>,;:"()]+)>?`)
+var mailbox = lazyregexp.New(`(?:("[^"]*"|[^,;<>"@]*?)\s*<)?([^\s@<>,;:"()]+@[^\s@<>,;:"()]+)>?`)
 
 // parseAddresses parses a list such as "Mia Fenn <mia@example.org>, tom@example.org". name is the
 // first display name.
 func parseAddresses(cell string) (name string, all []string) {
-	for _, m := range mailbox.FindAllStringSubmatch(cell, 2+desk.MaxCc) { // the patron, and one too many
+	for _, m := range mailbox().FindAllStringSubmatch(cell, 2+desk.MaxCc) { // the patron, and one too many
 		if !desk.ValidEmail(m[2]) {
 			continue
 		}
@@ -37,7 +37,7 @@ func (c *conversation) readPatron(row sheet.Row) (contact string) {
 	c.Name = row.Cell("name")
 	contact = row.Cell("email")
 	name, all := parseAddresses(contact)
-	if sheet.Key(mailbox.ReplaceAllString(contact, "")) == "" {
+	if sheet.Key(mailbox().ReplaceAllString(contact, "")) == "" {
 		contact = ""
 	}
 
@@ -99,7 +99,7 @@ func (f *File) parseAssignee(cell string) string {
 }
 
 // heskReplyHeader matches the header that HESK writes above each reply.
-var heskReplyHeader = regexp.MustCompile(`(?m)(?:\A|\n---\n)Reply by:? ([^\n]{1,100})\nDate:? (\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d)\S*\n`)
+var heskReplyHeader = lazyregexp.New(`(?m)(?:\A|\n---\n)Reply by:? ([^\n]{1,100})\nDate:? (\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d)\S*\n`)
 
 // parseTranscript parses a transcript cell. A bare number is a message count and is ignored.
 func parseTranscript(text string, opened time.Time, o Options) []message {
@@ -110,7 +110,7 @@ func parseTranscript(text string, opened time.Time, o Options) []message {
 		return splitTranscript(text, opened, o)
 	}
 
-	out := splitTranscript(heskReplyHeader.ReplaceAllString(strings.TrimSuffix(text, "\n---"), "\n$2 $3 $1: "), opened, o)
+	out := splitTranscript(heskReplyHeader().ReplaceAllString(strings.TrimSuffix(text, "\n---"), "\n$2 $3 $1: "), opened, o)
 	slices.SortStableFunc(out, func(a, b message) int { return a.at.Compare(b.at) }) // HESK may list the newest first
 	return out
 }

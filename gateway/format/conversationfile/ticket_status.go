@@ -3,11 +3,11 @@
 package conversationfile
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/gateway/format/sheet"
 )
 
@@ -25,7 +25,7 @@ var ticketStates = map[desk.TicketState]sheet.Vocabulary{
 }
 
 // waitsForPatron matches a whole folded status such as "waiting on customer" or "pending user reply".
-var waitsForPatron = regexp.MustCompile(`^(?:on hold |open )?(?:pending|a?waiting|warte(?:n|nd|t)|en attente|en espera|esperando|pendiente) (?:\w+ )*` +
+var waitsForPatron = lazyregexp.New(`^(?:on hold |open )?(?:pending|a?waiting|warte(?:n|nd|t)|en attente|en espera|esperando|pendiente) (?:\w+ )*` +
 	`(?:customer|patron|user|client|requester|requestor|caller|student|kunden?|nutzer|benutzer|usager|demandeur|utilisateur|cliente|usuario)` +
 	`(?: s)?(?: (?:reply|response|answer|feedback|input|info|information|action|confirmation))?$`)
 
@@ -55,7 +55,7 @@ func ticketState(status string) (state desk.TicketState, known bool) {
 }
 
 func namesPatron(status string) bool {
-	return waitsForPatron.MatchString(strings.Join(sheet.Words(status), " "))
+	return waitsForPatron().MatchString(strings.Join(sheet.Words(status), " "))
 }
 
 var ticketStatuses = sheet.Target{Name: "Ticket status", Options: []sheet.Option{

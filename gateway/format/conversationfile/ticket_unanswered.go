@@ -4,11 +4,11 @@ package conversationfile
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/gateway/format/sheet"
 )
 
@@ -37,13 +37,13 @@ func (f *File) isInDoubt(c *conversation, row sheet.Row) bool {
 }
 
 // updatedHeading matches the headings of the field "ended" that open tickets have too.
-var updatedHeading = regexp.MustCompile(`update|aktualis|modifica|miseajour|actualiza`)
+var updatedHeading = lazyregexp.New(`update|aktualis|modifica|miseajour|actualiza`)
 
 // hasClosingDate reports whether a column such as "Closed" has a date or a yes.
 func hasClosingDate(row sheet.Row) bool {
 	for heading, cell := range row.Cells("ended") {
 		yes, _ := sheet.Bool(cell)
-		if !updatedHeading.MatchString(sheet.Key(heading)) && (yes || strings.ContainsAny(cell, "123456789")) {
+		if !updatedHeading().MatchString(sheet.Key(heading)) && (yes || strings.ContainsAny(cell, "123456789")) {
 			return true
 		}
 	}

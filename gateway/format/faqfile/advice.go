@@ -4,9 +4,9 @@ package faqfile
 
 import (
 	"net/url"
-	"regexp"
 	"strings"
 
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/gateway/format/articleurl"
 	"refdesk/gateway/format/sheet"
 )
@@ -45,7 +45,7 @@ func (t *Table) noteCommaTopics() {
 	}
 }
 
-var questionSubheading = regexp.MustCompile(`(?m)^#{2,6} +(.+[?？؟])[ *]*$`)
+var questionSubheading = lazyregexp.New(`(?m)^#{2,6} +(.+[?？؟])[ *]*$`)
 
 // noteNestedQuestions warns about each FAQ of a text file that looks like a title above several FAQs.
 // Exported FAQs have a slug, and get no warning.
@@ -55,7 +55,7 @@ func (t *Table) noteNestedQuestions() {
 			continue
 		}
 
-		if m := questionSubheading.FindStringSubmatch(faq.Answer); m != nil {
+		if m := questionSubheading().FindStringSubmatch(faq.Answer); m != nil {
 			t.Warn(t.Sources[i].Line, "«%.80s» and the questions below it are read as one FAQ; to separate them, "+
 				"start each question with a single #, as in «# %.80s», and remove the title and section headings",
 				faq.Question, strings.Trim(m[1], "*"))

@@ -139,7 +139,7 @@ func (m *mapper) stateOf(row sheet.Row, question string) rowState {
 			}
 		}
 	}
-	if t := titleMarker.FindStringSubmatch(question); t != nil && !m.ownExport && hasRestrictedLabel(t[1]+t[2]+t[3]) {
+	if t := titleMarker().FindStringSubmatch(question); t != nil && !m.ownExport && hasRestrictedLabel(t[1]+t[2]+t[3]) {
 		apply("label", sheet.Labels, t[1]+t[2]+t[3])
 	}
 

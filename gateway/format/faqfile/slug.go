@@ -5,16 +5,16 @@ package faqfile
 import (
 	"fmt"
 	"net/url"
-	"regexp"
 	"strconv"
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/gateway/format/slugify"
 )
 
 // validSlug matches the slugs that the desk accepts.
-var validSlug = regexp.MustCompile(`^[a-z0-9._-]{1,64}$`)
+var validSlug = lazyregexp.New(`^[a-z0-9._-]{1,64}$`)
 
 // parseSlug extracts a slug from a cell that holds a slug or a page URL. Invalid slugs are
 // normalized with slugify.Slug. It returns "" if there is none.
@@ -33,7 +33,7 @@ func parseSlug(cell string) string {
 	if plain, err := url.PathUnescape(name); err == nil {
 		name = plain
 	}
-	if validSlug.MatchString(name) {
+	if validSlug().MatchString(name) {
 		return name
 	}
 	return slugify.Slug(name)

@@ -7,12 +7,12 @@ import (
 	"encoding/csv"
 	"fmt"
 	"io"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/cluster/lib/safelink"
 	"refdesk/cluster/lib/textutil"
 	"refdesk/gateway/format/internal/htmltext"
@@ -87,17 +87,17 @@ func Headings() sheet.Headings {
 
 // These headings are used only if a file has no proper question or answer column.
 var (
-	fallbackQuestion = regexp.MustCompile(`^(?:(?:article|faq|page)?name|shortdescription|headline|q|question(?:text|title))$`)
-	fallbackAnswer   = regexp.MustCompile(`^(?:fulltext|resolution|html|a|(?:answer|body|content)(?:text|html|body))$`)
+	fallbackQuestion = lazyregexp.New(`^(?:(?:article|faq|page)?name|shortdescription|headline|q|question(?:text|title))$`)
+	fallbackAnswer   = lazyregexp.New(`^(?:fulltext|resolution|html|a|(?:answer|body|content)(?:text|html|body))$`)
 )
 
 // detectFallbacks maps the columns that stand in for a missing question or answer.
 func detectFallbacks(rows *sheet.Table) {
 	rows.Detect(func(heading, _ string) string {
 		switch {
-		case fallbackQuestion.MatchString(heading) && !rows.Has("question"):
+		case fallbackQuestion().MatchString(heading) && !rows.Has("question"):
 			return "question"
-		case fallbackAnswer.MatchString(heading) && !rows.Has("answer"):
+		case fallbackAnswer().MatchString(heading) && !rows.Has("answer"):
 			return "answer"
 		case heading == "introtext": // Joomla's text before "Read more"
 			return "short answer"

@@ -3,10 +3,10 @@
 package faqfile
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/gateway/format/sheet"
 )
 
@@ -29,29 +29,29 @@ var (
 		"nurmitarbeiter nurmitarbeitende nurfurmitarbeiter reserveaupersonnel personneluniquement " +
 		"usageinterne solopersonal soloagentes usointerno")
 
-	restrictedCollection = regexp.MustCompile(`^(?:library)?(?:staff|internal|agent|employee)` +
+	restrictedCollection = lazyregexp.New(`^(?:library)?(?:staff|internal|agent|employee)` +
 		`(?:knowledgebase|kb|wiki|docs|documentation|procedures|handbook|manual|notes|training)$`)
 
 	// restrictedPhrase matches within a longer label or note.
-	restrictedPhrase = regexp.MustCompile(`(?:highly|strictly|company)confidential|(?:staff|internal)(?:use|eyes)?only|` +
+	restrictedPhrase = lazyregexp.New(`(?:highly|strictly|company)confidential|(?:staff|internal)(?:use|eyes)?only|` +
 		`(?:donot|dont)publish|notfor(?:the)?(?:public|patrons)|nichtveroffentlich|nepaspublier|nopublicar`)
 
 	// telltaleStates show that a column is about visibility, whatever its heading.
 	telltaleStates = sheet.NewVocabulary("public published everyone offentlich veroffentlicht publie toutlemonde toutpublic publicado publico")
 
-	internalSite = regexp.MustCompile(`^(?:library)?intranet(?:only)?$|^(?:staff|internal|private|employee)(?:(?:web)?site|portal|wiki)$`)
+	internalSite = lazyregexp.New(`^(?:library)?intranet(?:only)?$|^(?:staff|internal|private|employee)(?:(?:web)?site|portal|wiki)$`)
 
-	restrictedHeading = regexp.MustCompile(`draft|intern(?:al|e$|o|$)|priv(?:at|e|ad)|hid(?:e|den)|restrict|protected|` +
+	restrictedHeading = lazyregexp.New(`draft|intern(?:al|e$|o|$)|priv(?:at|e|ad)|hid(?:e|den)|restrict|protected|` +
 		`only|segment|archiv|delet|trash|login|(?:un|not|non)publi|entwurf|brouillon|borrador|nichtoff`)
-	publicHeading = regexp.MustCompile(`publi|visible|sichtbar|offentlich|^(?:show|display)(?:on|to|in)|` +
+	publicHeading = lazyregexp.New(`publi|visible|sichtbar|offentlich|^(?:show|display)(?:on|to|in)|` +
 		`anzeigen$|^afficher|^mostrar|(?:in|the|la|die|der)faq|preguntasfrecuentes|approved|freigabe|` +
 		`^ready|(?:on|for)(?:the)?(?:web|site|portal)|^(?:patron|customer)facing`)
-	audienceHeading = regexp.MustCompile(`audience|whocan(?:see|view|read)|visibilit|viewableby|visible(?:for|pour|par)|` +
+	audienceHeading = lazyregexp.New(`audience|whocan(?:see|view|read)|visibilit|viewableby|visible(?:for|pour|par)|` +
 		`zielgruppe|leserecht|destinata|cibles?$|audiencia`)
-	statusHeading = regexp.MustCompile(`stat(?:us|ut|e)|^etat|estado|stage|approval|moderation|freigabe`)
+	statusHeading = lazyregexp.New(`stat(?:us|ut|e)|^etat|estado|stage|approval|moderation|freigabe`)
 	// unrelatedHeading matches the settings for comments, for a place on the home page, and for
 	// Salesforce's non-public channels.
-	unrelatedHeading = regexp.MustCompile(`[ck]omm?ent|home|startseite|accueil|portada|visiblein(?:app|csp|prm)`)
+	unrelatedHeading = lazyregexp.New(`[ck]omm?ent|home|startseite|accueil|portada|visiblein(?:app|csp|prm)`)
 )
 
 // visibility holds what is known about the status codes of a table.
@@ -69,15 +69,15 @@ func detectVisibility(rows *sheet.Table) visibility {
 	rows.Detect(func(heading, cell string) string {
 		_, isFlag := sheet.Bool(cell)
 		switch {
-		case unrelatedHeading.MatchString(heading):
+		case unrelatedHeading().MatchString(heading):
 			return ""
-		case hesk && heading == "type", isFlag && restrictedHeading.MatchString(heading):
+		case hesk && heading == "type", isFlag && restrictedHeading().MatchString(heading):
 			return "draft"
-		case isFlag && publicHeading.MatchString(heading):
+		case isFlag && publicHeading().MatchString(heading):
 			return "public"
-		case audienceHeading.MatchString(heading), telltaleStates.Has(cell):
+		case audienceHeading().MatchString(heading), telltaleStates.Has(cell):
 			return "state"
-		case statusHeading.MatchString(heading) && (publicStates.Has(cell) || draftStates.Has(cell)):
+		case statusHeading().MatchString(heading) && (publicStates.Has(cell) || draftStates.Has(cell)):
 			return "state"
 		case hasRestrictedLabel(cell):
 			return "label"
@@ -105,17 +105,17 @@ func isStaffOnly(status string) bool { return sheet.Key(status) == "staffonly" }
 
 // isInternalSite reports whether a whole value names a site that patrons cannot read. It does not apply
 // to topics, because such a site can be the subject of a public FAQ.
-func isInternalSite(cell string) bool { return internalSite.MatchString(sheet.Key(cell)) }
+func isInternalSite(cell string) bool { return internalSite().MatchString(sheet.Key(cell)) }
 
 func hasRestrictedLabel(cell string) bool {
 	return slices.ContainsFunc(splitList(cell, ",;|>/()\n"), func(label string) bool {
 		key := sheet.Key(label)
-		return restrictedLabels[key] || restrictedCollection.MatchString(key) || restrictedPhrase.MatchString(key)
+		return restrictedLabels[key] || restrictedCollection().MatchString(key) || restrictedPhrase().MatchString(key)
 	})
 }
 
 // titleMarker matches the label in "[Draft] Fines", "Draft: Fines" and "Fines (draft)".
-var titleMarker = regexp.MustCompile(`^[\[(]([^\])]+)|^([\pL ]+)(?::| - )|[\[(]([^\[(]+)[\])]$`)
+var titleMarker = lazyregexp.New(`^[\[(]([^\])]+)|^([\pL ]+)(?::| - )|[\[(]([^\[(]+)[\])]$`)
 
 // parseStatus interprets a status cell. An empty one restricts nothing.
 func (v visibility) parseStatus(heading, cell string) (public, known bool) {
@@ -129,7 +129,7 @@ func (v visibility) parseStatus(heading, cell string) (public, known bool) {
 		return cell == "2", true
 	case v.joomla && (key == "state" || key == "access"):
 		return cell == "1", true
-	case isFlag && (restrictedHeading.MatchString(key) || key == "privacy"):
+	case isFlag && (restrictedHeading().MatchString(key) || key == "privacy"):
 		return !yes, true
 	case isFlag && (v.freshdesk || !v.coded[heading]):
 		return yes, true

@@ -4,10 +4,10 @@ package faqfile
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/cluster/lib/textutil"
 	"refdesk/gateway/format/sheet"
 )
@@ -26,22 +26,22 @@ func isOrdinaryPostType(heading, cell string) bool {
 
 // shortcode matches a WordPress shortcode such as [accordion title="More"] or [/accordion]. The
 // last group captures a following "(", which indicates a Markdown link instead.
-var shortcode = regexp.MustCompile(`\[(/?)([a-zA-Z][a-zA-Z0-9_-]*)((?:\s+[a-zA-Z0-9_-]+\s*=\s*(?:"[^"\]]*"|'[^'\]]*'|[^\s"'\]]+))*)\s*/?\](\(?)`)
+var shortcode = lazyregexp.New(`\[(/?)([a-zA-Z][a-zA-Z0-9_-]*)((?:\s+[a-zA-Z0-9_-]+\s*=\s*(?:"[^"\]]*"|'[^'\]]*'|[^\s"'\]]+))*)\s*/?\](\(?)`)
 
-var shortcodeURL = regexp.MustCompile(`https?://[^\s"']+`)
+var shortcodeURL = lazyregexp.New(`https?://[^\s"']+`)
 
 // withoutShortcodes removes shortcodes but keeps their URLs and enclosed text. A bracketed word
 // without attributes counts as a shortcode only if it has a closing tag.
 func withoutShortcodes(text string) (plain string, warnings []string) {
 	closed := map[string]bool{}
-	for _, m := range shortcode.FindAllStringSubmatch(text, -1) {
+	for _, m := range shortcode().FindAllStringSubmatch(text, -1) {
 		if m[1] != "" {
 			closed[m[2]] = true
 		}
 	}
 
-	plain = shortcode.ReplaceAllStringFunc(text, func(tag string) string {
-		m := shortcode.FindStringSubmatch(tag)
+	plain = shortcode().ReplaceAllStringFunc(text, func(tag string) string {
+		m := shortcode().FindStringSubmatch(tag)
 		if m[4] != "" || (m[3] == "" && !closed[m[2]]) {
 			return tag
 		}
@@ -49,7 +49,7 @@ func withoutShortcodes(text string) (plain string, warnings []string) {
 		if m[3] != "" {
 			warnings = append(warnings, fmt.Sprintf("the WordPress shortcode «%s» was removed", textutil.Clean(tag)))
 		}
-		if target := shortcodeURL.FindString(m[3]); target != "" {
+		if target := shortcodeURL().FindString(m[3]); target != "" {
 			return " " + target + " "
 		}
 		return ""

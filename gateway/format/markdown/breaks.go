@@ -3,19 +3,19 @@
 package markdown
 
 import (
-	"regexp"
-
 	"github.com/yuin/goldmark/ast"
 	"github.com/yuin/goldmark/parser"
 	"github.com/yuin/goldmark/text"
 	"github.com/yuin/goldmark/util"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 var (
 	// separatingTag matches the tags that separate the words on either side of them.
-	separatingTag = regexp.MustCompile(`(?i)^</?(?:br|hr|p|div|li|ul|ol|dt|dd|tr|td|th|h[1-6]|blockquote|summary)[\s/>]`)
+	separatingTag = lazyregexp.New(`(?i)^</?(?:br|hr|p|div|li|ul|ol|dt|dd|tr|td|th|h[1-6]|blockquote|summary)[\s/>]`)
 
-	breakTag = regexp.MustCompile(`(?i)^</?br[\s/>]`)
+	breakTag = lazyregexp.New(`(?i)^</?br[\s/>]`)
 )
 
 // lineBreaks removes tags, and leaves line breaks for <br> and similar ones, which would otherwise
@@ -45,8 +45,8 @@ func replaceTagRun(first ast.Node, source []byte) {
 		n := next
 		if tag, ok := n.(*ast.RawHTML); ok {
 			raw := tag.Segments.Value(source)
-			separates = separates || separatingTag.Match(raw)
-			if breakTag.Match(raw) {
+			separates = separates || separatingTag().Match(raw)
+			if breakTag().Match(raw) {
 				breaks++
 			}
 			next = n.NextSibling()

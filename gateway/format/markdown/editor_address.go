@@ -5,11 +5,11 @@ package markdown
 import (
 	"cmp"
 	"net/url"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
 
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/cluster/lib/richtext"
 )
 
@@ -25,8 +25,8 @@ const (
 )
 
 var (
-	emailOrWWW = regexp.MustCompile(emailPattern + "|" + wwwPattern)
-	wholeEmail = regexp.MustCompile(`^` + emailPattern + `$`)
+	emailOrWWW = lazyregexp.New(emailPattern + "|" + wwwPattern)
+	wholeEmail = lazyregexp.New(`^` + emailPattern + `$`)
 )
 
 // addressTarget returns the URL to which the renderer links a bare address, or "" for other text.
@@ -36,7 +36,7 @@ func addressTarget(text string) string {
 		return ""
 	case strings.HasPrefix(lower, "http://"), strings.HasPrefix(lower, "https://"):
 		return text
-	case wholeEmail.MatchString(text):
+	case wholeEmail().MatchString(text):
 		return "mailto:" + text
 	case strings.HasPrefix(text, "www."):
 		return "http://" + text
@@ -90,7 +90,7 @@ func markAddresses(l line) {
 		} else {
 			at := offset
 			done := 0
-			for _, m := range emailOrWWW.FindAllStringIndex(part.Text, -1) {
+			for _, m := range emailOrWWW().FindAllStringIndex(part.Text, -1) {
 				at += utf8.RuneCountInString(part.Text[done:m[0]])
 				done = m[0]
 				mark(at, part.Text[m[0]:m[1]])
@@ -104,7 +104,7 @@ func markAddresses(l line) {
 func cutsEmailAddress(got, want line) bool {
 	for i, c := range want {
 		differs := got[i].address != "" && got[i].address != c.address
-		if differs && wholeEmail.MatchString(c.address) {
+		if differs && wholeEmail().MatchString(c.address) {
 			return true
 		}
 	}

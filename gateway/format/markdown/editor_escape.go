@@ -4,11 +4,11 @@ package markdown
 
 import (
 	"fmt"
-	"regexp"
 	"strings"
 	"unicode"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // escaping is a way to write a line as Markdown. Each is safer and less readable than the one before.
@@ -32,12 +32,12 @@ const (
 )
 
 var (
-	blockStart = regexp.MustCompile(`^(\d+)([.)](?: |$))|^([-+>=:|#])`)
-	starStart  = regexp.MustCompile(`^(?:\* |[*_~\x60]{3})`)
+	blockStart = lazyregexp.New(`^(\d+)([.)](?: |$))|^([-+>=:|#])`)
+	starStart  = lazyregexp.New(`^(?:\* |[*_~\x60]{3})`)
 
 	// signs matches what may count as markup. The first alternative consumes underscores within a word.
-	signs  = regexp.MustCompile(`(?:[\pL\pN]+_+)+[\pL\pN]|&#?\w+;|[\\*_~\x60\[\]<&]|#+$`)
-	entity = regexp.MustCompile(`&(#?\w+;)`)
+	signs  = lazyregexp.New(`(?:[\pL\pN]+_+)+[\pL\pN]|&#?\w+;|[\\*_~\x60\[\]<&]|#+$`)
+	entity = lazyregexp.New(`&(#?\w+;)`)
 
 	destinationEscaper = strings.NewReplacer("(", `\(`, ")", `\)`, " ", "%20", "<", "%3C", ">", "%3E", `\`, "%5C", "|", "%7C", "`", "%60")
 )
@@ -48,10 +48,10 @@ func writeLine(l line, how escaping, inCell bool) string {
 
 	switch {
 	case inCell:
-	case how == escapeStart && starStart.MatchString(l.text()) && sameFormat(l[0], char{}):
+	case how == escapeStart && starStart().MatchString(l.text()) && sameFormat(l[0], char{}):
 		return `\` + text
 	case how >= escapeStart:
-		return blockStart.ReplaceAllString(text, `$1\$2$3`)
+		return blockStart().ReplaceAllString(text, `$1\$2$3`)
 	}
 	return text
 }
@@ -89,7 +89,7 @@ func (m markdownSyntax) text(text string) string {
 		return text
 	}
 
-	return signs.ReplaceAllStringFunc(text, func(match string) string {
+	return signs().ReplaceAllStringFunc(text, func(match string) string {
 		switch {
 		case match == "<":
 			return "&lt;" // htmltext.IsHTML does not know backslashes
@@ -127,7 +127,7 @@ func (m markdownSyntax) address(text string) string {
 	switch {
 	case m.how < linkAddresses:
 		return text
-	case wholeEmail.MatchString(text):
+	case wholeEmail().MatchString(text):
 		return "<" + text + ">"
 	}
 	return m.link(addressTarget(text), m.text(text))
@@ -153,5 +153,5 @@ func (markdownSyntax) link(href, inner string) string {
 }
 
 func escapeDestination(href string) string {
-	return entity.ReplaceAllString(destinationEscaper.Replace(href), "&amp;$1")
+	return entity().ReplaceAllString(destinationEscaper.Replace(href), "&amp;$1")
 }

@@ -3,13 +3,13 @@
 package markdown
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"golang.org/x/net/html"
 
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/cluster/lib/safelink"
 	"refdesk/gateway/format/htmlparse"
 )
@@ -21,7 +21,7 @@ var (
 	tagStyles = map[string]style{
 		"b": bold, "strong": bold, "i": italic, "em": italic, "del": struck, "s": struck, "code": monospace,
 	}
-	pictureURL = regexp.MustCompile(picturePath + `([A-Za-z0-9_-]+)$`)
+	pictureURL = lazyregexp.New(picturePath + `([A-Za-z0-9_-]+)$`)
 )
 
 // blockReader reduces HTML to what an answer can hold. It ignores all other tags and attributes.
@@ -117,7 +117,7 @@ func (f *flow) element(n *html.Node, format char) {
 	case "br":
 		f.breakLine()
 	case "img":
-		if m := pictureURL.FindStringSubmatch(attribute(n, "src")); m != nil {
+		if m := pictureURL().FindStringSubmatch(attribute(n, "src")); m != nil {
 			alt := strings.Join(strings.Fields(attribute(n, "alt")), " ")
 			f.line = append(f.line, char{r: pictureRune, href: format.href, picture: m[1], alt: alt})
 		}

@@ -4,7 +4,6 @@ package markdown
 
 import (
 	"bytes"
-	"regexp"
 	"slices"
 
 	"github.com/yuin/goldmark/ast"
@@ -12,11 +11,13 @@ import (
 	"github.com/yuin/goldmark/text"
 	"github.com/yuin/goldmark/util"
 	"golang.org/x/net/html"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 var (
-	hidingStyle = regexp.MustCompile(`(?i)display\s*:\s*none|visibility\s*:\s*hidden`)
-	blockEnd    = regexp.MustCompile(`\n[ \t\r]*\n|\z`)
+	hidingStyle = lazyregexp.New(`(?i)display\s*:\s*none|visibility\s*:\s*hidden`)
+	blockEnd    = lazyregexp.New(`\n[ \t\r]*\n|\z`)
 
 	blockFinder = parser.NewParser(
 		parser.WithBlockParsers(withDepthGuards(parser.DefaultBlockParsers())...),
@@ -108,7 +109,7 @@ func (b *blanker) blank(start, end int, inHTML bool) {
 		start += length
 		b.copied = start
 		if start > end { // the block continues after the hidden part
-			end = start + blockEnd.FindIndex(b.markup[start:])[0]
+			end = start + blockEnd().FindIndex(b.markup[start:])[0]
 		}
 	}
 }
@@ -148,7 +149,7 @@ func hiddenLength(markup []byte) (length int, closed bool) {
 		if bytes.HasPrefix(raw, []byte("<!--")) {
 			return length, bytes.HasSuffix(raw, []byte("-->")) || bytes.HasSuffix(raw, []byte("--!>"))
 		}
-		return length, bytes.HasSuffix(raw, []byte(">")) && blockEnd.FindIndex(raw)[0] == length
+		return length, bytes.HasSuffix(raw, []byte(">")) && blockEnd().FindIndex(raw)[0] == length
 	}
 
 	depth := 1
@@ -177,6 +178,6 @@ func hidesContent(tag html.Token) bool {
 
 func hasHidingAttribute(tag html.Token) bool {
 	return slices.ContainsFunc(tag.Attr, func(a html.Attribute) bool {
-		return a.Key == "hidden" || (a.Key == "style" && hidingStyle.MatchString(a.Val))
+		return a.Key == "hidden" || (a.Key == "style" && hidingStyle().MatchString(a.Val))
 	})
 }

@@ -3,20 +3,21 @@
 package markdown
 
 import (
-	"regexp"
 	"strings"
 
 	"github.com/yuin/goldmark/ast"
 	"github.com/yuin/goldmark/parser"
 	"github.com/yuin/goldmark/text"
 	"golang.org/x/net/publicsuffix"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 const hostPattern = `(?:[\pL\pN-]+\.)+(\pL{2,})`
 
 var (
-	emailTarget = regexp.MustCompile(`^[\pL\pN._'+-]+@` + hostPattern + `(?:\?|$)`)
-	hostTarget  = regexp.MustCompile(`^` + hostPattern + `(?::\d+)?([/?#]|$)`)
+	emailTarget = lazyregexp.New(`^[\pL\pN._'+-]+@` + hostPattern + `(?:\?|$)`)
+	hostTarget  = lazyregexp.New(`^` + hostPattern + `(?::\d+)?([/?#]|$)`)
 )
 
 // missingSchemes completes links that were typed without https:// or mailto:.
@@ -31,7 +32,7 @@ func (missingSchemes) Transform(doc *ast.Document, _ text.Reader, _ parser.Conte
 			return
 		}
 
-		if emailTarget.Match(link.Destination) {
+		if emailTarget().Match(link.Destination) {
 			link.Destination = append([]byte("mailto:"), link.Destination...)
 		} else if startsWithHost(link.Destination) {
 			link.Destination = append([]byte("https://"), link.Destination...)
@@ -42,7 +43,7 @@ func (missingSchemes) Transform(doc *ast.Document, _ text.Reader, _ parser.Conte
 // startsWithHost tells a website from a relative link to an FAQ, whose slug may have dots too. Long
 // top-level domains, such as .help, are ordinary words, so they don't count on their own.
 func startsWithHost(target []byte) bool {
-	m := hostTarget.FindSubmatch(target)
+	m := hostTarget().FindSubmatch(target)
 	if m == nil {
 		return false
 	}

@@ -5,7 +5,6 @@ package markdown
 import (
 	"bytes"
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -13,6 +12,8 @@ import (
 	"github.com/yuin/goldmark/parser"
 	"github.com/yuin/goldmark/text"
 	"golang.org/x/net/html"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // mediaLinks replaces the embed code of a video or page with a link to it, since HTML is not rendered.
@@ -20,7 +21,7 @@ type mediaLinks struct{}
 
 var (
 	mediaElements = []string{"iframe", "video", "audio", "source", "embed"}
-	webURL        = regexp.MustCompile(`^(?i:https?:)?//\S+$`)
+	webURL        = lazyregexp.New(`^(?i:https?:)?//\S+$`)
 )
 
 // Transform implements parser.ASTTransformer.
@@ -41,7 +42,7 @@ func mediaSource(raw []byte) (target, title string) {
 	z.Next()
 	tag := z.Token()
 
-	i := slices.IndexFunc(tag.Attr, func(a html.Attribute) bool { return a.Key == "src" && webURL.MatchString(a.Val) })
+	i := slices.IndexFunc(tag.Attr, func(a html.Attribute) bool { return a.Key == "src" && webURL().MatchString(a.Val) })
 	if i < 0 || !slices.Contains(mediaElements, tag.Data) || hidesContent(tag) {
 		return "", ""
 	}

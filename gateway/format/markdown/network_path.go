@@ -3,18 +3,18 @@
 package markdown
 
 import (
-	"regexp"
-
 	"github.com/yuin/goldmark/ast"
 	"github.com/yuin/goldmark/parser"
 	"github.com/yuin/goldmark/text"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // networkPaths keeps the backslashes of a UNC path such as \\server\printer, which CommonMark reads as
 // escapes. The single backslash after the host shows that the author did not escape them.
 type networkPaths struct{}
 
-var networkPath = regexp.MustCompile(`^\\\\[\w.-]{1,253}\\[\pL\pN](?:[\pL\pN_$%.\\-]*[\pL\pN\\])?`)
+var networkPath = lazyregexp.New(`^\\\\[\w.-]{1,253}\\[\pL\pN](?:[\pL\pN_$%.\\-]*[\pL\pN\\])?`)
 
 // Trigger implements parser.InlineParser.
 func (networkPaths) Trigger() []byte { return []byte{'\\'} }
@@ -28,7 +28,7 @@ func (networkPaths) Parse(_ ast.Node, block text.Reader, _ parser.Context) ast.N
 		return nil
 	}
 
-	path := networkPath.Find(line)
+	path := networkPath().Find(line)
 	if path == nil {
 		return nil
 	}

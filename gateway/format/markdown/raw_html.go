@@ -4,7 +4,6 @@ package markdown
 
 import (
 	"bytes"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -12,6 +11,7 @@ import (
 	"github.com/yuin/goldmark/parser"
 	"github.com/yuin/goldmark/text"
 
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/gateway/format/internal/htmltext"
 )
 
@@ -22,7 +22,7 @@ import (
 // emptyComment replaces hidden HTML. Like the original, it separates the blocks around it.
 const emptyComment = "<!-- -->"
 
-var bareTag = regexp.MustCompile(`^<(/?)([a-zA-Z][a-zA-Z0-9-]*)[^=/]*>$`)
+var bareTag = lazyregexp.New(`^<(/?)([a-zA-Z][a-zA-Z0-9-]*)[^=/]*>$`)
 
 // commentBlocks restricts the parser of HTML blocks to lines that have only an emptyComment.
 type commentBlocks struct{ parser.BlockParser }
@@ -43,7 +43,7 @@ func (bracketedWords) Transform(doc *ast.Document, reader text.Reader, _ parser.
 	closed := map[string]bool{}
 	for _, tag := range slices.Backward(nodesOf[*ast.RawHTML](doc)) {
 		raw := tag.Segments.Value(reader.Source())
-		switch m := bareTag.FindStringSubmatch(strings.ToLower(string(raw))); {
+		switch m := bareTag().FindStringSubmatch(strings.ToLower(string(raw))); {
 		case m == nil:
 		case m[1] == "/":
 			closed[m[2]] = true

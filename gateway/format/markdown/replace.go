@@ -5,17 +5,17 @@ package markdown
 import (
 	"html"
 	"net/url"
-	"regexp"
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/cluster/lib/richtext"
 )
 
 // linkPattern matches, in this order: an inline link or image (groups 1 to 3: opening, destination,
 // rest), a reference definition (4 and 5), an autolink (6) and a bare URL (7). A link's text may
 // hold an image.
-var linkPattern = regexp.MustCompile(`(!?\[(?:\\.|!\[[^\]]*\]\([^)]*\)|[^\[\]\\])*\]\()` + destination + `((?:\s+"[^"\n]*")?\))` +
+var linkPattern = lazyregexp.New(`(!?\[(?:\\.|!\[[^\]]*\]\([^)]*\)|[^\[\]\\])*\]\()` + destination + `((?:\s+"[^"\n]*")?\))` +
 	`|(?m:^)( {0,3}\[[^\]\n]+\]: *)(\S+)` +
 	`|<(https?://[^\s<>]+)>` +
 	`|(` + richtext.URLPattern + `)|` + escapedMark)
@@ -26,13 +26,13 @@ const escapedMark = `\\[\\!]`
 const destination = `<?((?:\\.|[^\s()<>]|\([^\s()<>]*\))+)>?`
 
 var (
-	picturePattern = regexp.MustCompile(`(!\[(?:\\.|[^\[\]\\])*\]\()` + destination + `(?:\s+"[^"\n]*")?\)|` + escapedMark)
-	markupPattern  = regexp.MustCompile("[\\\\\\[\\]*_`<]")
-	entityPattern  = regexp.MustCompile(`&#?\w+;`)
+	picturePattern = lazyregexp.New(`(!\[(?:\\.|[^\[\]\\])*\]\()` + destination + `(?:\s+"[^"\n]*")?\)|` + escapedMark)
+	markupPattern  = lazyregexp.New("[\\\\\\[\\]*_`<]")
+	entityPattern  = lazyregexp.New(`&#?\w+;`)
 )
 
 func unescapeURL(markdown string) string {
-	return entityPattern.ReplaceAllStringFunc(strings.ReplaceAll(markdown, `\`, ""), html.UnescapeString)
+	return entityPattern().ReplaceAllStringFunc(strings.ReplaceAll(markdown, `\`, ""), html.UnescapeString)
 }
 
 // LinkTarget is the new destination of a link.
@@ -49,8 +49,8 @@ func ReplaceLinks(source string, resolve func(link string) (LinkTarget, bool)) s
 		return source
 	}
 
-	return linkPattern.ReplaceAllStringFunc(source, func(match string) string {
-		m := linkPattern.FindStringSubmatch(match)
+	return linkPattern().ReplaceAllStringFunc(source, func(match string) string {
+		m := linkPattern().FindStringSubmatch(match)
 		bare := strings.TrimRight(m[7], "*.") // without the end of an emphasis
 		link := unescapeURL(m[2] + m[5] + m[6] + bare)
 		if link == "" || match[0] == '!' || strings.HasPrefix(link, "#") {
@@ -67,15 +67,15 @@ func ReplaceLinks(source string, resolve func(link string) (LinkTarget, bool)) s
 		case m[1] != "" && !showsURL:
 			return m[1] + target.URL + m[3]
 		}
-		return "[" + markupPattern.ReplaceAllString(target.Title, `\$0`) + "](" + target.URL + ")" + m[7][len(bare):]
+		return "[" + markupPattern().ReplaceAllString(target.Title, `\$0`) + "](" + target.URL + ")" + m[7][len(bare):]
 	})
 }
 
 // ReplaceRemotePictures calls stored with the URL of each image that an answer loads from another
 // site. If it returns a file ID, the answer uses that file instead.
 func ReplaceRemotePictures(answer string, stored func(url string) (id string)) string {
-	return picturePattern.ReplaceAllStringFunc(answer, func(match string) string {
-		m := picturePattern.FindStringSubmatch(match)
+	return picturePattern().ReplaceAllStringFunc(answer, func(match string) string {
+		m := picturePattern().FindStringSubmatch(match)
 		u, err := url.Parse(unescapeURL(m[2]))
 		if err != nil || (u.Scheme != "http" && u.Scheme != "https") {
 			return match

@@ -5,9 +5,10 @@ package markdown
 import (
 	"cmp"
 	"net/url"
-	"regexp"
 	"strings"
 	"unicode"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // A label may spell its link's address in another way, and plain text then gives that address once.
@@ -17,8 +18,8 @@ import (
 const minPhoneDigits = 6
 
 var (
-	labelWord = regexp.MustCompile(`\S+`)
-	webPrefix = regexp.MustCompile(`^(?:https?://)?(?:www\.)?`)
+	labelWord = lazyregexp.New(`\S+`)
+	webPrefix = lazyregexp.New(`^(?:https?://)?(?:www\.)?`)
 )
 
 // phoneText returns a link to a phone number as text.
@@ -65,7 +66,7 @@ func addressText(label string, u *url.URL) string {
 		}
 	}
 
-	for _, at := range labelWord.FindAllStringIndex(label, -1) {
+	for _, at := range labelWord().FindAllStringIndex(label, -1) {
 		word := label[at[0]:at[1]]
 		if !spellings[bareAddress(word)] {
 			word = strings.Trim(word, `.,;:!?()<>"“”`)
@@ -84,5 +85,5 @@ func addressText(label string, u *url.URL) string {
 
 // bareAddress removes what differs between the spellings of an address.
 func bareAddress(address string) string {
-	return strings.TrimSuffix(webPrefix.ReplaceAllString(strings.ToLower(decodeURL(address)), ""), "/")
+	return strings.TrimSuffix(webPrefix().ReplaceAllString(strings.ToLower(decodeURL(address)), ""), "/")
 }

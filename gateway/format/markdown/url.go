@@ -4,7 +4,6 @@ package markdown
 
 import (
 	"bytes"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -12,6 +11,7 @@ import (
 	"github.com/yuin/goldmark/parser"
 	"github.com/yuin/goldmark/text"
 
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/cluster/lib/richtext"
 )
 
@@ -20,10 +20,10 @@ import (
 type bareURLs struct{}
 
 var (
-	urlScheme = regexp.MustCompile(`(?i)https?$`)
+	urlScheme = lazyregexp.New(`(?i)https?$`)
 
 	// urlTerminator matches the Markdown spellings of what ends a URL in plain text.
-	urlTerminator = regexp.MustCompile("&(?:lt|gt|quot|nbsp);|`")
+	urlTerminator = lazyregexp.New("&(?:lt|gt|quot|nbsp);|`")
 
 	urlsKey = parser.NewContextKey()
 )
@@ -41,7 +41,7 @@ func (bareURLs) Parse(parent ast.Node, block text.Reader, pc parser.Context) ast
 	}
 
 	source := block.Source()
-	scheme := urlScheme.Find(source[max(before.Segment.Start, at.Start-len("https")):at.Start])
+	scheme := urlScheme().Find(source[max(before.Segment.Start, at.Start-len("https")):at.Start])
 	if scheme == nil {
 		return nil
 	}
@@ -73,7 +73,7 @@ func urlEnd(source []byte, offset int, pc parser.Context) int {
 }
 
 func findURLs(source string) (urls []text.Segment) {
-	source = urlTerminator.ReplaceAllStringFunc(source, func(s string) string { return strings.Repeat(" ", len(s)) })
+	source = urlTerminator().ReplaceAllStringFunc(source, func(s string) string { return strings.Repeat(" ", len(s)) })
 
 	start := 0
 	for _, part := range richtext.SplitLinks(source) {

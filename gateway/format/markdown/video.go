@@ -5,12 +5,13 @@ package markdown
 import (
 	"cmp"
 	"net/url"
-	"regexp"
 	"strings"
 
 	"github.com/yuin/goldmark/ast"
 	"github.com/yuin/goldmark/parser"
 	"github.com/yuin/goldmark/text"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // watchLinks points links to YouTube's embedded player at the video's own page. Our links send no
@@ -26,9 +27,9 @@ const (
 )
 
 var (
-	youTubeHost = regexp.MustCompile(`(?i)^(?:www\.|m\.)?youtube(?:-nocookie)?\.com$`)
-	playerPath  = regexp.MustCompile(`^/embed(?:/([\w-]*))?/?$`)
-	channelID   = regexp.MustCompile(`^UC[\w-]{22}$`)
+	youTubeHost = lazyregexp.New(`(?i)^(?:www\.|m\.)?youtube(?:-nocookie)?\.com$`)
+	playerPath  = lazyregexp.New(`^/embed(?:/([\w-]*))?/?$`)
+	channelID   = lazyregexp.New(`^UC[\w-]{22}$`)
 )
 
 // Transform implements parser.ASTTransformer.
@@ -64,10 +65,10 @@ func (watchLinks) Transform(doc *ast.Document, reader text.Reader, _ parser.Cont
 // other URL. gateway/web/ui/src/textbox/video.ts does the same for pasted replies.
 func watchURL(player string) string {
 	u, err := url.Parse(player)
-	if err != nil || !youTubeHost.MatchString(u.Host) || (u.Scheme != "" && !strings.HasPrefix(u.Scheme, "http")) {
+	if err != nil || !youTubeHost().MatchString(u.Host) || (u.Scheme != "" && !strings.HasPrefix(u.Scheme, "http")) {
 		return ""
 	}
-	m := playerPath.FindStringSubmatch(u.Path)
+	m := playerPath().FindStringSubmatch(u.Path)
 	if m == nil {
 		return ""
 	}
@@ -98,7 +99,7 @@ func listURL(query url.Values) (page string, isPlaylist bool) {
 	switch {
 	case kind == "search":
 		return urlWith(youTube+"/results?search_query=", list, ""), false
-	case channelID.MatchString(list):
+	case channelID().MatchString(list):
 		return youTube + "/channel/" + list, false
 	case strings.HasPrefix(list, "@"):
 		return urlWith(youTube+"/@", list[1:], ""), false

@@ -3,7 +3,6 @@
 package markdown
 
 import (
-	"regexp"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -11,6 +10,8 @@ import (
 	"github.com/yuin/goldmark/ast"
 	"github.com/yuin/goldmark/parser"
 	"github.com/yuin/goldmark/text"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // wildcardGuard wraps a parser of delimiters. It keeps a single one from opening a span within a word
@@ -34,7 +35,7 @@ func (g wildcardGuard) Parse(parent ast.Node, block text.Reader, pc parser.Conte
 		return node
 	}
 
-	startsWord := delimiter.Char == '*' && unicode.IsLower(before) && italicWord.Match(rest)
+	startsWord := delimiter.Char == '*' && unicode.IsLower(before) && italicWord().Match(rest)
 	if !startsWord && (endsWord(before) || after == before || strings.ContainsRune(")].,;:?”’", after)) {
 		delimiter.CanOpen = false
 	}
@@ -94,7 +95,7 @@ func protectWildcards(end *parser.Delimiter) {
 
 // italicWord matches what follows the first asterisk of e*Books*. Only the capital letter sets it
 // apart from a search for p*ediatric*.
-var italicWord = regexp.MustCompile(`^\p{Lu}[\pL\pN'’-]*(?: \p{Lu}\p{Ll}+)*\*`)
+var italicWord = lazyregexp.New(`^\p{Lu}[\pL\pN'’-]*(?: \p{Lu}\p{Ll}+)*\*`)
 
 // allowInnerPunctuation lets a double delimiter stand between punctuation and a letter, as in
 // **注意：**请带证件. CommonMark requires a space there, which many scripts do not use.

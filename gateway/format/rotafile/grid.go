@@ -46,7 +46,7 @@ func (imp *importer) looksLikeGrid(headings []string) bool {
 		first, _, _ := strings.Cut(heading, " ")
 		_, dayErr := rota.ParseWeekdays(first)
 		isPerson := func(o sheet.Option) bool { return strings.HasPrefix(o.Label, heading+" ") }
-		if dayErr == nil || textutil.HasDigit(heading[:1]) || rota.HoursPattern.MatchString(heading) || slices.ContainsFunc(imp.people.Options, isPerson) {
+		if dayErr == nil || textutil.HasDigit(heading[:1]) || rota.HoursPattern().MatchString(heading) || slices.ContainsFunc(imp.people.Options, isPerson) {
 			values++
 		}
 	}
@@ -64,8 +64,8 @@ func splitTimeLabel(label string) (from, to string) {
 		return rota.NormalizeClockTime(from), rota.NormalizeClockTime(to)
 	}
 
-	label = rota.DashPattern.ReplaceAllString(label, "-")
-	if m := rota.HoursPattern.FindStringSubmatch(label); m != nil && !textutil.HasDigit(strings.Replace(label, m[0], "", 1)) {
+	label = rota.DashPattern().ReplaceAllString(label, "-")
+	if m := rota.HoursPattern().FindStringSubmatch(label); m != nil && !textutil.HasDigit(strings.Replace(label, m[0], "", 1)) {
 		return m[1], m[2]
 	}
 	return rota.NormalizeClockTime(from), to

@@ -4,10 +4,10 @@ package rotafile
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/cluster/desk/rota"
 	"refdesk/cluster/lib/textutil"
 	"refdesk/gateway/format/sheet"
@@ -50,11 +50,11 @@ func isGridTitle(label string) bool {
 
 var (
 	// numericDay matches a date in digits, but not hours such as 9-12 or 9-12.30.
-	numericDay = regexp.MustCompile(`^\d{1,4}(?:-\d\d?-\d+|/\d\d?(?:/\d+)?|\.\d\d?\.\d*)(?: 0?0:00(?::00)?)?$`)
+	numericDay = lazyregexp.New(`^\d{1,4}(?:-\d\d?-\d+|/\d\d?(?:/\d+)?|\.\d\d?\.\d*)(?: 0?0:00(?::00)?)?$`)
 	// dayAndYear matches what is left of a date without the names of its month and weekday.
-	dayAndYear = regexp.MustCompile(`^\d\d?(?:[ ,./-]+\d{4}|[ ,./-]{2,}\d\d)?\.?$`)
-	dateWord   = regexp.MustCompile(`\pL+\.?`)
-	ordinal    = regexp.MustCompile(`(\d)(?:st|nd|rd|th)\b`)
+	dayAndYear = lazyregexp.New(`^\d\d?(?:[ ,./-]+\d{4}|[ ,./-]{2,}\d\d)?\.?$`)
+	dateWord   = lazyregexp.New(`\pL+\.?`)
+	ordinal    = lazyregexp.New(`(\d)(?:st|nd|rd|th)\b`)
 )
 
 // isDateLabel reports whether text is a date and nothing else. Unlike IsDate, it accepts "Mon 11 Jan",
@@ -65,7 +65,7 @@ func isDateLabel(text string) bool {
 	}
 
 	folded := textutil.Fold(textutil.Clean(text))
-	rest := dateWord.ReplaceAllStringFunc(ordinal.ReplaceAllString(folded, "$1"), func(word string) string {
+	rest := dateWord().ReplaceAllStringFunc(ordinal().ReplaceAllString(folded, "$1"), func(word string) string {
 		if _, err := rota.ParseWeekday(word); err == nil || rota.MonthNamed(strings.TrimSuffix(word, ".")) != 0 {
 			return ""
 		}
@@ -74,16 +74,16 @@ func isDateLabel(text string) bool {
 
 	hasNames := rest != folded
 	rest = strings.Trim(rest, " ,-/")
-	return numericDay.MatchString(rest) || (hasNames && dayAndYear.MatchString(rest))
+	return numericDay().MatchString(rest) || (hasNames && dayAndYear().MatchString(rest))
 }
 
 // dayAndMonth matches a folded date such as 01-feb, 1 févr. or feb 1.
-var dayAndMonth = regexp.MustCompile(`^(?:\d\d?[ ./-]+(\pL+)\.?|(\pL+)[ ./-]+\d\d?)$`)
+var dayAndMonth = lazyregexp.New(`^(?:\d\d?[ ./-]+(\pL+)\.?|(\pL+)[ ./-]+\d\d?)$`)
 
 // checkYear returns an error if text is a day and a month's name. Excel's CSV has that for a date that
 // was typed without a year.
 func checkYear(text string) error {
-	m := dayAndMonth.FindStringSubmatch(textutil.Fold(truncate(text)))
+	m := dayAndMonth().FindStringSubmatch(textutil.Fold(truncate(text)))
 	if m == nil || rota.MonthNamed(m[1]+m[2]) == 0 {
 		return nil
 	}

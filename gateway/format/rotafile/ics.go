@@ -52,7 +52,7 @@ type event struct {
 // their order in the file.
 func (imp *importer) importCalendar(text string) error {
 	imp.defined = definedZones(text)
-	if match := wrTimezone.FindStringSubmatch(text); match != nil {
+	if match := wrTimezone().FindStringSubmatch(text); match != nil {
 		imp.defaultTZID = match[1]
 	}
 

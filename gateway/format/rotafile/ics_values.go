@@ -5,13 +5,13 @@ package rotafile
 import (
 	"fmt"
 	"iter"
-	"regexp"
 	"strings"
 	"time"
 
 	ics "github.com/arran4/golang-ical"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/cluster/desk/rota"
 )
 
@@ -94,7 +94,7 @@ func (imp *importer) parseTime(p property, value string) (localTime, error) {
 
 // wrTimezone matches the calendar's default time zone. Applications that export all times in UTC
 // intend recurrences to follow that zone.
-var wrTimezone = regexp.MustCompile(`(?im)^X-WR-TIMEZONE(?:;[^:\r\n]*)?:[ \t]*([^\r\n]*?)[ \t]*$`)
+var wrTimezone = lazyregexp.New(`(?im)^X-WR-TIMEZONE(?:;[^:\r\n]*)?:[ \t]*([^\r\n]*?)[ \t]*$`)
 
 // zoneInfo is a resolved TZID.
 type zoneInfo struct {

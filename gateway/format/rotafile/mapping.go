@@ -112,7 +112,9 @@ func (imp *importer) guessStaff(e entry, err error) sheet.Guess {
 
 func hasUnknownWords(gaps []string) bool { return strings.Trim(strings.Join(gaps, ""), "| ") != "" }
 
-func namesDuty(text string) bool { return dutyNouns.MatchString(strings.Join(sheet.Words(text), " ")) }
+func namesDuty(text string) bool {
+	return dutyNouns().MatchString(strings.Join(sheet.Words(text), " "))
+}
 
 // isWhereabouts reports whether a label says where a person is, without naming a duty.
 func isWhereabouts(text string) bool {

@@ -7,12 +7,12 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/cluster/desk/rota"
 	"refdesk/cluster/lib/textutil"
 	"refdesk/gateway/format/sheet"
@@ -349,11 +349,11 @@ func (imp *importer) rowEntry(row sheet.Row, name string) entry {
 	return e
 }
 
-var labelStart = regexp.MustCompile(`^(?:(?:on|is|(?:called|phoned) in|annual|parental|study|(?:un)?paid|medical|day|time|shift) )*`)
+var labelStart = lazyregexp.New(`^(?:(?:on|is|(?:called|phoned) in|annual|parental|study|(?:un)?paid|medical|day|time|shift) )*`)
 
 // isLabel reports whether a note begins by stating an absence, unlike "covers Bea's leave".
 func isLabel(note string) bool {
-	first, _, _ := strings.Cut(labelStart.ReplaceAllString(textutil.Fold(note), ""), " ")
+	first, _, _ := strings.Cut(labelStart().ReplaceAllString(textutil.Fold(note), ""), " ")
 	return checkLabel(first) != nil && !textutil.HasDigit(note)
 }
 

@@ -4,17 +4,17 @@ package rotafile
 
 import (
 	"fmt"
-	"regexp"
 	"strings"
 
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/cluster/desk/rota"
 )
 
-var wordedRange = regexp.MustCompile(`(?i)^(?:(?:from|von|de) )?(.+) (?:to|till|until|bis|à|a|hasta) (.+)$`)
+var wordedRange = lazyregexp.New(`(?i)^(?:(?:from|von|de) )?(.+) (?:to|till|until|bis|à|a|hasta) (.+)$`)
 
 // splitTimeRange splits "9-13" or "from 9 to 1" into its start and end.
 func splitTimeRange(text string) (from, to string) {
-	text = wordedRange.ReplaceAllString(rota.DashPattern.ReplaceAllString(text, "-"), "$1-$2")
+	text = wordedRange().ReplaceAllString(rota.DashPattern().ReplaceAllString(text, "-"), "$1-$2")
 	from, to, _ = strings.Cut(text, "-")
 	return from, to
 }

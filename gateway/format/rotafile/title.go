@@ -5,18 +5,18 @@ package rotafile
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/cluster/lib/textutil"
 	"refdesk/gateway/format/sheet"
 )
 
 // phrases compiles alternatives that match whole, folded words.
-func phrases(alternatives string) *regexp.Regexp {
-	return regexp.MustCompile(`\b(?:` + strings.ReplaceAll(strings.Join(strings.Fields(alternatives), "|"), "_", " ") + `)\b`)
+func phrases(alternatives string) lazyregexp.Regexp {
+	return lazyregexp.New(`\b(?:` + strings.ReplaceAll(strings.Join(strings.Fields(alternatives), "|"), "_", " ") + `)\b`)
 }
 
 // duties are the dutyWords that name the work itself.
@@ -53,11 +53,11 @@ var (
 	replaces   = phrases("for covers covering replaces replacing instead_of place_of fur statt anstelle " +
 		"vertritt pour remplace a_la_place por sustituye cubre en_lugar")
 
-	titleToken = regexp.MustCompile(`[\pL\pN]+|[:;/+&()\[\]|–—]|- `)
+	titleToken = lazyregexp.New(`[\pL\pN]+|[:;/+&()\[\]|–—]|- `)
 	symbols    = strings.NewReplacer("->", " replaced by ", "=>", " replaced by ", "→", " replaced by ", "?", " maybe ",
 		" a/l", " leave", "(a/l", "(leave")
 	// oneToOne matches meetings whose titles otherwise consist of dutyWords.
-	oneToOne = regexp.MustCompile(`\b1(?::|-2-|[ -](?:on|to)[ -])1\b|^(?:phone )?call with\b`)
+	oneToOne = lazyregexp.New(`\b1(?::|-2-|[ -](?:on|to)[ -])1\b|^(?:phone )?call with\b`)
 )
 
 // Limits on the work for one title.
@@ -80,9 +80,9 @@ func (m *staffMatcher) parseTitle(text, place string) title {
 	local := sheet.Words(m.department.Name + " " + truncate(place))
 	var gap []string
 	endGap := func() {
-		words := strings.Fields(dutyWords.ReplaceAllString(strings.Join(gap, " "), "|"))
+		words := strings.Fields(dutyWords().ReplaceAllString(strings.Join(gap, " "), "|"))
 		for i, word := range words {
-			if slices.Contains(local, word) && checkLabel(word) == nil && !replaces.MatchString(word) {
+			if slices.Contains(local, word) && checkLabel(word) == nil && !replaces().MatchString(word) {
 				words[i] = "|"
 			}
 		}
@@ -90,8 +90,8 @@ func (m *staffMatcher) parseTitle(text, place string) title {
 		gap = nil
 	}
 
-	folded := oneToOne.ReplaceAllString(textutil.Fold(text), "meeting")
-	tokens := titleToken.FindAllString(symbols.Replace(folded), maxTitleTokens)
+	folded := oneToOne().ReplaceAllString(textutil.Fold(text), "meeting")
+	tokens := titleToken().FindAllString(symbols.Replace(folded), maxTitleTokens)
 	for len(tokens) > 0 {
 		n := min(len(tokens), maxNameWords)
 		for n > 0 && m.byName[strings.Join(tokens[:n], " ")] == nil {
@@ -113,14 +113,14 @@ func (m *staffMatcher) parseTitle(text, place string) title {
 
 // checkLabel returns an error if a status or category marks an entry as cancelled or as leave.
 func checkLabel(label string) error {
-	return checkWords(label, dutyWords.ReplaceAllString(strings.Join(sheet.Words(label), " "), "|"))
+	return checkWords(label, dutyWords().ReplaceAllString(strings.Join(sheet.Words(label), " "), "|"))
 }
 
 func checkWords(text, words string) error {
 	switch {
-	case cancelledWords.MatchString(words):
+	case cancelledWords().MatchString(words):
 		return fmt.Errorf("«%s» is cancelled", truncate(text))
-	case leaveWords.MatchString(words):
+	case leaveWords().MatchString(words):
 		return fmt.Errorf("«%s» is leave, not a shift", truncate(text))
 	}
 	return nil
@@ -129,17 +129,17 @@ func checkWords(text, words string) error {
 // substitute reduces "Sam for Bea (sick)" to the part that names who works.
 func (t title) substitute() (working title, ok bool) {
 	for i, gap := range t.gaps {
-		if m := replacedBy.FindStringIndex(gap); m != nil {
+		if m := replacedBy().FindStringIndex(gap); m != nil {
 			return title{t.text, t.names[i:], slices.Concat([]string{gap[m[1]:]}, t.gaps[i+1:])}, true
 		}
 
 		// "for" may also introduce a purpose, as in "Sam for chat" and "Chat for students: Sam".
-		m := replaces.FindStringIndex(gap)
+		m := replaces().FindStringIndex(gap)
 		if m == nil || (i == 0 && strings.HasSuffix(gap, "|") && len(gap) > m[1]+len(" |")) {
 			continue
 		}
 		if len(t.names) > 0 {
-			before := coverVerbs.ReplaceAllString(gap[:m[0]], "|")
+			before := coverVerbs().ReplaceAllString(gap[:m[0]], "|")
 			if i == len(t.names) && checkWords("", gap) != nil {
 				return t, false
 			}
@@ -149,7 +149,7 @@ func (t title) substitute() (working title, ok bool) {
 	return t, false
 }
 
-var possessive = regexp.MustCompile(`(?i)['’]s (?:shift|slot|hours)`)
+var possessive = lazyregexp.New(`(?i)['’]s (?:shift|slot|hours)`)
 
 var coverVerbs = phrases("is cover sub subs subbing fills filling stands standing vertretung")
 
@@ -163,7 +163,7 @@ func (m *staffMatcher) assign(text, place string, byAddress []*desk.Staff) (staf
 	whole := m.parseTitle(text, place)
 	t, substituted := whole.substitute()
 	words := strings.Join(t.gaps, " | ")
-	if all := strings.Join(whole.gaps, " | "); cancelledWords.MatchString(all) {
+	if all := strings.Join(whole.gaps, " | "); cancelledWords().MatchString(all) {
 		words = all
 	}
 	if err := checkWords(text, words); err != nil {
@@ -173,11 +173,11 @@ func (m *staffMatcher) assign(text, place string, byAddress []*desk.Staff) (staf
 	switch {
 	case len(whole.names)+len(byAddress) == 0:
 		return nil, "", fmt.Errorf("«%s» does not match a staff member", truncate(text))
-	case otherEventWords.MatchString(words):
+	case otherEventWords().MatchString(words):
 		return nil, "", fmt.Errorf("«%s» does not look like a shift; if it is one, map it to a person", truncate(text))
 	case len(byAddress) > 0 && !substituted:
 		return byAddress, "", nil
-	case len(t.names) == 0, doubtWords.MatchString(words), !t.namesStandAlone():
+	case len(t.names) == 0, doubtWords().MatchString(words), !t.namesStandAlone():
 		return nil, "", fmt.Errorf("«%s» does not clearly name who is on duty; map it to a person", truncate(text))
 	}
 
@@ -209,7 +209,7 @@ func (t title) namesStandAlone() bool {
 			return false
 		}
 
-		if len(t.names) > 1 && possessive.MatchString(t.text) { // "Sam (Bea's shift)"
+		if len(t.names) > 1 && possessive().MatchString(t.text) { // "Sam (Bea's shift)"
 			return false
 		}
 		if after != "" && !strings.Contains(after, "|") {

@@ -5,13 +5,13 @@ package rotafile
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/cluster/desk/rota"
 	"refdesk/cluster/lib/textutil"
 )
@@ -27,15 +27,15 @@ const (
 // These match the result of normalizeTitle.
 var (
 	// weekLabel matches "week commencing 11", "w/c jan", "week b" and "next week".
-	weekLabel = regexp.MustCompile(`\b(?:week|wk|wc|w[/.][cbe]|kw|(?:kalender)?woche|semaine|semana)` +
+	weekLabel = lazyregexp.New(`\b(?:week|wk|wc|w[/.][cbe]|kw|(?:kalender)?woche|semaine|semana)` +
 		`(?:[ .,:-]+(?:comm|commencing|begin|beginning|begins|start|starting|starts|end|ending|ends|from|date|no|number|vom|ab|du|del)\b)*` +
 		`[ .,:#(-]*(?:\d|(?:[a-d]|one|two|three|four)\b|` + shortMonthPattern + `[ .]*\d)|\b(?:this|next) week\b`)
-	eachWeek   = regexp.MustCompile(`\b(?:a|per|each|every|pro|jede|par|chaque|por|cada) (?:week|woche|semaine|semana)\b`)
-	weekEnding = regexp.MustCompile(`\b(?:(?:week|wk) end|w[/.]e)`)
+	eachWeek   = lazyregexp.New(`\b(?:a|per|each|every|pro|jede|par|chaque|por|cada) (?:week|woche|semaine|semana)\b`)
+	weekEnding = lazyregexp.New(`\b(?:(?:week|wk) end|w[/.]e)`)
 
-	titleDate = regexp.MustCompile(`\b(?:` + titleDatePattern + `)`)
+	titleDate = lazyregexp.New(`\b(?:` + titleDatePattern + `)`)
 	// dateRange matches "11 jan - 15 jan", "11-15 jan" and "jan 11-15".
-	dateRange = regexp.MustCompile(`\b(?:(` + titleDatePattern + `)[ .,]*-[ ,]*(?:(` + titleDatePattern + `)|(\d\d?)\b)|(\d\d?)[ .]*-[ ,]*(` + titleDatePattern + `))`)
+	dateRange = lazyregexp.New(`\b(?:(` + titleDatePattern + `)[ .,]*-[ ,]*(?:(` + titleDatePattern + `)|(\d\d?)\b)|(\d\d?)[ .]*-[ ,]*(` + titleDatePattern + `))`)
 	// notTheWeek marks a date on which a rota was written or takes effect.
 	notTheWeek = phrases("updated? revised printed created edited modified version v[0-9]+ as effective valid from since " +
 		"starts? starting begins? beginning commencing until onwards? weekly term semester stand ab gultig partir desde")
@@ -44,23 +44,23 @@ var (
 // parseWeekTitle reports whether a title names one week, as "Week 2", "w/c 11 Jan" and "11-15 January" do.
 // start is the week's first day, or 0 if the title does not say.
 func parseWeekTitle(title string, order rota.DateOrder, today desk.Day) (start desk.Day, ok bool) {
-	text := eachWeek.ReplaceAllString(normalizeTitle(title), "weekly")
-	label := weekLabel.FindStringIndex(text)
+	text := eachWeek().ReplaceAllString(normalizeTitle(title), "weekly")
+	label := weekLabel().FindStringIndex(text)
 	if label != nil {
 		text = text[label[0]:]
 	}
 
-	dates := titleDate.FindString(text)
+	dates := titleDate().FindString(text)
 	days := titleDays(dates, order, today)
-	if weekEnding.MatchString(text) {
+	if weekEnding().MatchString(text) {
 		for i := range days {
 			days[i] -= 6
 		}
 	}
 
 	start = likeliestStart(days, today)
-	ok = label != nil || (isMonday(start) && !notTheWeek.MatchString(text))
-	if m := dateRange.FindStringSubmatch(text); m != nil {
+	ok = label != nil || (isMonday(start) && !notTheWeek().MatchString(text))
+	if m := dateRange().FindStringSubmatch(text); m != nil {
 		if first := rangeStart(m, order, today); first != 0 {
 			dates = m[0]
 			start = first
@@ -71,7 +71,7 @@ func parseWeekTitle(title string, order rota.DateOrder, today desk.Day) (start d
 	}
 
 	_, rest, _ := strings.Cut(text, dates)
-	if namesAnother := titleDate.MatchString(rest) && (weekLabel.MatchString(rest) || !notTheWeek.MatchString(rest)); namesAnother {
+	if namesAnother := titleDate().MatchString(rest) && (weekLabel().MatchString(rest) || !notTheWeek().MatchString(rest)); namesAnother {
 		return 0, ok
 	}
 	return start, ok
@@ -79,8 +79,8 @@ func parseWeekTitle(title string, order rota.DateOrder, today desk.Day) (start d
 
 // normalizeTitle abbreviates months in English, writes "to" as a dash, and removes weekdays and filler words.
 func normalizeTitle(title string) string {
-	text := ordinal.ReplaceAllString(textutil.Fold(desk.CutBytes(title, maxWeekTitle)), "$1")
-	text = dateWord.ReplaceAllStringFunc(rota.DashPattern.ReplaceAllString(text, "-"), func(word string) string {
+	text := ordinal().ReplaceAllString(textutil.Fold(desk.CutBytes(title, maxWeekTitle)), "$1")
+	text = dateWord().ReplaceAllStringFunc(rota.DashPattern().ReplaceAllString(text, "-"), func(word string) string {
 		bare := strings.TrimSuffix(word, ".")
 		_, dayErr := rota.ParseWeekday(bare)
 		switch month := rota.MonthNamed(bare); {

@@ -26,7 +26,10 @@ type sheetChoice struct {
 	layout
 }
 
-// note adds a warning to r if the user may have expected a different sheet.
+// HiddenSheetDoubt asks before a hidden sheet is imported, because it may hold drafts or internal text.
+const HiddenSheetDoubt = "hidden-sheet"
+
+// note adds a warning or a question to r if the user may have expected a different sheet.
 func (c sheetChoice) note(r *Report, k TableKind) {
 	var unread []string
 	for _, name := range slices.Concat(c.Alike, c.Other) {
@@ -40,7 +43,11 @@ func (c sheetChoice) note(r *Report, k TableKind) {
 
 	hidden := slices.Contains(c.Hidden, c.Sheet)
 	if hidden {
-		r.Warn(0, "the sheet «%.60s» is hidden, but is read because it fits best; to import another, unhide and delete this one", c.Sheet)
+		r.Ask(k.Overrides, OpenQuestion{
+			ID:      HiddenSheetDoubt,
+			Cause:   fmt.Sprintf("the sheet «%.60s» is hidden, but fits best; to import another, unhide and delete this one", c.Sheet),
+			Options: []Option{{importOption, "Import the hidden sheet"}},
+		})
 	}
 
 	switch {

@@ -4,11 +4,11 @@ package sheet
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/cluster/desk/rota"
 	"refdesk/cluster/lib/textutil"
 )
@@ -141,7 +141,7 @@ func (t *Table) AskAboutCategory(field string, except Vocabulary) {
 	}
 }
 
-var emailCell = regexp.MustCompile(`^[^\s@<>,;:"()]+@[^\s@<>,;:"()]+\.\pL+$`)
+var emailCell = lazyregexp.New(`^[^\s@<>,;:"()]+@[^\s@<>,;:"()]+\.\pL+$`)
 
 // DetectEmail is DetectByContent for the field "email", and reports whether it mapped a column. It
 // also asks if the addresses don't resemble the names in their rows, since they may be a manager's.
@@ -150,7 +150,7 @@ func (t *Table) DetectEmail() bool {
 		return false
 	}
 
-	columns := t.columnsWith(func(_ Row, cell string) bool { return emailCell.MatchString(cell) })
+	columns := t.columnsWith(func(_ Row, cell string) bool { return emailCell().MatchString(cell) })
 	switch {
 	case len(columns) == 1 && slices.Contains(t.columnsWith(Row.ownsAddress), columns[0]):
 		t.columns["email"] = columns

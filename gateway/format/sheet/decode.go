@@ -5,7 +5,6 @@ package sheet
 import (
 	"bytes"
 	"fmt"
-	"regexp"
 	"strings"
 	"unicode/utf8"
 	"unsafe"
@@ -13,6 +12,7 @@ import (
 	"golang.org/x/text/encoding/htmlindex"
 	utf "golang.org/x/text/encoding/unicode"
 
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/cluster/lib/textutil"
 )
 
@@ -164,12 +164,12 @@ func hasUTF8Letters(text string) bool {
 	return false
 }
 
-var xmlDeclaration = regexp.MustCompile(`^\s*<\?xml\s[^>]*encoding\s*=\s*["']([\w-]+)`)
+var xmlDeclaration = lazyregexp.New(`^\s*<\?xml\s[^>]*encoding\s*=\s*["']([\w-]+)`)
 
 // declaredEncoding returns the encoding in an XML declaration, or "". As in browsers, ISO-8859-1 means
 // Windows-1252.
 func declaredEncoding(text string) string {
-	match := xmlDeclaration.FindStringSubmatch(text[:min(len(text), 200)])
+	match := xmlDeclaration().FindStringSubmatch(text[:min(len(text), 200)])
 	if match == nil {
 		return ""
 	}

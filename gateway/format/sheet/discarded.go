@@ -5,16 +5,16 @@ package sheet
 import (
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/cluster/desk/rota"
 )
 
 // timeOfDay matches a cell that completes a date in another column.
-var timeOfDay = regexp.MustCompile(`^(?:\d{1,2}(?:[:h]\d\d|[.\d]* ?[aApP]\.?[mM]\b)|0?\.\d+$|\d{1,2}\.\d\d$)`)
+var timeOfDay = lazyregexp.New(`^(?:\d{1,2}(?:[:h]\d\d|[.\d]* ?[aApP]\.?[mM]\b)|0?\.\d+$|\d{1,2}\.\d\d$)`)
 
 // columnConflict counts the rows in which a column differs from a better one for the same field.
 type columnConflict struct {
@@ -74,7 +74,7 @@ func (r Row) countConflicts(columns []int, conflicts map[int]*columnConflict) {
 		case kept == "":
 			best = column
 			kept = text
-		case len(text) <= rota.MaxDate && len(kept) <= rota.MaxDate && timeOfDay.MatchString(text) != timeOfDay.MatchString(kept):
+		case len(text) <= rota.MaxDate && len(kept) <= rota.MaxDate && timeOfDay().MatchString(text) != timeOfDay().MatchString(kept):
 		case conflicts[column] == nil:
 			conflicts[column] = &columnConflict{rows: 1, firstLine: r.Line, better: best}
 		default:

@@ -3,9 +3,10 @@
 package sheet
 
 import (
-	"regexp"
 	"slices"
 	"strings"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // glossary translates the words of French, German and Spanish headings.
@@ -40,7 +41,7 @@ var glossary = Headings{
 var headingFillers = NewVocabulary("of the de du des d le la l del el der am um e electronico")
 
 // germanCompound splits headings such as "Startdatum".
-var germanCompound = regexp.MustCompile(`^(\pL{3,}?)(datum|uhrzeit|zeitpunkt|zeit|dauer|nummer)\b`)
+var germanCompound = lazyregexp.New(`^(\pL{3,}?)(datum|uhrzeit|zeitpunkt|zeit|dauer|nummer)\b`)
 
 // lookupTranslated matches a heading word by word, so that "Nom du demandeur" needs no entry besides
 // "requestername". The words may be in English order or reversed.
@@ -48,7 +49,7 @@ func (x headingIndex) lookupTranslated(heading string) match {
 	if len(heading) > maxLabel {
 		return match{}
 	}
-	original := Words(germanCompound.ReplaceAllString(heading, "$1 $2"))
+	original := Words(germanCompound().ReplaceAllString(heading, "$1 $2"))
 	if len(original) < 2 {
 		return match{}
 	}

@@ -5,10 +5,10 @@ package sheet
 import (
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/cluster/desk/rota"
 	"refdesk/cluster/lib/textutil"
 )
@@ -21,7 +21,7 @@ type headerCandidate struct {
 	hasData bool // a cell is a date or an email address
 }
 
-var numericDate = regexp.MustCompile(`^\d{1,4}[-/.]\d{1,2}[-/.]\d{1,4}`)
+var numericDate = lazyregexp.New(`^\d{1,4}[-/.]\d{1,2}[-/.]\d{1,4}`)
 
 // findHeader tries each separator and leading row, and returns a Table positioned after the one with
 // the most recognised headings or, if there are none, the most cells.
@@ -75,7 +75,7 @@ func leadingRows(rows csvReader, k TableKind) (all []headerCandidate) {
 			if cell != "" {
 				c.filled++
 			}
-			if len(cell) <= rota.MaxDate && (numericDate.MatchString(cell) || emailCell.MatchString(cell)) {
+			if len(cell) <= rota.MaxDate && (numericDate().MatchString(cell) || emailCell().MatchString(cell)) {
 				c.hasData = true
 			}
 		}
@@ -148,7 +148,7 @@ func countWithDigits(cells ...string) (n int) {
 // CheckHeadings returns an error if the header row appears to describe a person.
 func (t *Table) CheckHeadings() error {
 	for i, heading := range t.Heads {
-		if len(heading) <= maxHeading && emailCell.MatchString(heading) && t.fieldAt(i) != PersonHeading {
+		if len(heading) <= maxHeading && emailCell().MatchString(heading) && t.fieldAt(i) != PersonHeading {
 			return fmt.Errorf("the headings seem to be missing, so the row with «%.60s» would be lost; "+
 				"add a first row that names the columns, such as Name and Email", heading)
 		}

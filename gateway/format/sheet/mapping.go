@@ -5,11 +5,11 @@ package sheet
 import (
 	"crypto/sha256"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/cluster/lib/textutil"
 )
 
@@ -97,10 +97,10 @@ func ValueKey(heading, text string) string {
 	return fmt.Sprintf("value-%.8x", sha256.Sum256([]byte(Key(heading)+"="+textutil.Fold(valueText(text)))))
 }
 
-var valueKey = regexp.MustCompile(`^value-[0-9a-f]{16}$`)
+var valueKey = lazyregexp.New(`^value-[0-9a-f]{16}$`)
 
 // IsValueKey reports whether key has the form that ValueKey returns.
-func IsValueKey(key string) bool { return valueKey.MatchString(key) }
+func IsValueKey(key string) bool { return valueKey().MatchString(key) }
 
 // OverridesFrom converts stored choices, which are named by a heading or a ValueKey.
 func OverridesFrom(choices []desk.FieldValue) Overrides {

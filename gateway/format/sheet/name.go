@@ -4,17 +4,18 @@ package sheet
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 var (
 	// credentials is case-sensitive, because Ma, Ba and Md are names.
-	credentials = regexp.MustCompile(`^(?:(?:MLI?S|MS[LI]+S|MIL?St?|MLIT|[AFM]CLIP|AHIP|P[Hh]D|EdD|[DM]Phil|` +
+	credentials = lazyregexp.New(`^(?:(?:MLI?S|MS[LI]+S|MIL?St?|MLIT|[AFM]CLIP|AHIP|P[Hh]D|EdD|[DM]Phil|` +
 		`[BM]Sc?|[BM]A|M[BFP]A|MPH|MEd|MSI|[JM]D|RN|Esq|Dipl-?\pL+) ?)+$`)
-	generation = regexp.MustCompile(`^(?:[JS]n?r|II|III|IV)$`)
-	honorific  = regexp.MustCompile(`^(?:(?:Dr|Dra|Prof|Mr|Mrs|Ms|Mx|Mme)\.? )+`)
+	generation = lazyregexp.New(`^(?:[JS]n?r|II|III|IV)$`)
+	honorific  = lazyregexp.New(`^(?:(?:Dr|Dra|Prof|Mr|Mrs|Ms|Mx|Mme)\.? )+`)
 )
 
 // SplitName splits "Ada Quill" or "Quill, Ada". It drops titles and degrees ("Dr Ada Quill, MLIS"),
@@ -30,9 +31,9 @@ func SplitName(name string) (last, first string) {
 
 		tail := strings.TrimSpace(name[i+1:])
 		letters := strings.ReplaceAll(tail, ".", "")
-		if generation.MatchString(letters) {
+		if generation().MatchString(letters) {
 			suffix = " " + tail
-		} else if !credentials.MatchString(letters) {
+		} else if !credentials().MatchString(letters) {
 			break
 		}
 		name = strings.TrimSpace(name[:i])
@@ -44,7 +45,7 @@ func SplitName(name string) (last, first string) {
 		last = name[i+1:]
 		first = name[:max(i, 0)]
 	}
-	return strings.TrimSpace(last) + suffix, honorific.ReplaceAllString(strings.TrimSpace(first), "")
+	return strings.TrimSpace(last) + suffix, honorific().ReplaceAllString(strings.TrimSpace(first), "")
 }
 
 // NameForms returns the folded ways to write a full name: "ada quill", "quill ada", "ada q",

@@ -34,13 +34,8 @@ var childProgram atomic.Pointer[string]
 // before accepting untrusted files.
 func UseSandbox(program string) { childProgram.Store(&program) }
 
-// childSem allows one child process at a time, since each may use a lot of memory.
-var childSem = make(chan struct{}, 1)
-
-// queueTimeout is the longest wait for childSem.
-const queueTimeout = time.Minute
-
-// readWorkbook runs convert, in a child process if UseSandbox was called.
+// readWorkbook runs convert, in a child process if UseSandbox was called. Each child may use a lot of
+// memory, so package importer reads one file at a time.
 func readWorkbook(out io.Writer, data []byte, k TableKind) error {
 	program := childProgram.Load()
 	if program == nil {
@@ -50,13 +45,6 @@ func readWorkbook(out io.Writer, data []byte, k TableKind) error {
 	kindJSON, err := json.Marshal(k)
 	if err != nil {
 		return fmt.Errorf("encode the headings: %w", err)
-	}
-
-	select {
-	case childSem <- struct{}{}:
-		defer func() { <-childSem }()
-	case <-time.After(queueTimeout):
-		return errors.New("the desk is reading other workbooks; try again in a minute")
 	}
 
 	task := sandbox.Task{

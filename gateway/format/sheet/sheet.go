@@ -150,13 +150,8 @@ func (k TableKind) CheckSize(size int64) error {
 	return nil
 }
 
-// readUpTo reads at most limit bytes. It allocates only once if r has a Len method, and takes the
-// bytes of a bytes.Buffer without copying.
+// readUpTo reads at most limit bytes. It allocates only once if r has a Len method.
 func readUpTo(r io.Reader, limit int64) ([]byte, error) {
-	if b, ok := r.(*bytes.Buffer); ok {
-		return b.Next(int(min(int64(b.Len()), limit))), nil
-	}
-
 	limited := io.LimitReader(r, limit)
 	sized, ok := r.(interface{ Len() int })
 	if !ok {

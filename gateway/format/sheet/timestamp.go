@@ -4,9 +4,9 @@ package sheet
 
 import (
 	"cmp"
-	"regexp"
 	"strings"
 
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/cluster/desk/rota"
 	"refdesk/cluster/lib/textutil"
 )
@@ -27,7 +27,7 @@ func SplitTimestamp(row Row, field string) (date, clock string) {
 		date = cmp.Or(date, d)
 		if c != "" && rota.IsMidnight(clock) && (d == "" || d == date) {
 			clock = c
-			if utcHeading.MatchString(heading) && !strings.ContainsAny(c, "zt+-") {
+			if utcHeading().MatchString(heading) && !strings.ContainsAny(c, "zt+-") {
 				clock += " utc"
 			}
 		}
@@ -38,7 +38,7 @@ func SplitTimestamp(row Row, field string) (date, clock string) {
 	return date, clock
 }
 
-var utcHeading = regexp.MustCompile(`(?i)(?:utc|gmt)\)?$`)
+var utcHeading = lazyregexp.New(`(?i)(?:utc|gmt)\)?$`)
 
 // Timestamp joins the results of SplitTimestamp, for ParseTimestamp.
 func Timestamp(row Row, field string) string {

@@ -27,7 +27,7 @@ func UnitNamed(word string) time.Duration {
 
 // HeadingUnit returns the unit of time that a heading names, or else unit.
 func HeadingUnit(heading string, unit time.Duration) time.Duration {
-	for _, word := range Words(camelHump.ReplaceAllString(heading, "$1 $2")) {
+	for _, word := range Words(camelHump().ReplaceAllString(heading, "$1 $2")) {
 		word = strings.TrimPrefix(strings.TrimPrefix(strings.TrimPrefix(word, "duration"), "wait"), "in")
 		if word != "d" && !strings.Contains(heading, ":") { // not "temps d'attente" or "h:mm:ss"
 			unit = cmp.Or(UnitNamed(word), unit)

@@ -3,12 +3,12 @@
 package sheet
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"unicode"
 
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/cluster/lib/textutil"
 )
 
@@ -49,13 +49,13 @@ var (
 		"vetted cleared approved approval released pulled withdrawn confidentiality sensitivity exposure " +
 		"readership eligible eligibility authorised authorized employed")
 
-	camelHump = regexp.MustCompile(`(\p{Ll})(\p{Lu})`)
+	camelHump = lazyregexp.New(`(\p{Ll})(\p{Lu})`)
 )
 
 // headingWords splits a heading into words, without a remark such as the one in "Password [Required]".
 func headingWords(heading string) []string {
 	heading, _, _ = strings.Cut(heading, "[")
-	return Words(camelHump.ReplaceAllString(heading, "$1 $2"))
+	return Words(camelHump().ReplaceAllString(heading, "$1 $2"))
 }
 
 func suggestsAccess(heading string) bool {
@@ -138,7 +138,7 @@ func isSequence(values []string) bool {
 	return true
 }
 
-var identifier = regexp.MustCompile(`\d.*\d|@|://`)
+var identifier = lazyregexp.New(`\d.*\d|@|://`)
 
 // categoryOf returns the category that a cell stands for. ok is false for free text.
 func categoryOf(cell string) (category string, ok bool) {
@@ -147,7 +147,7 @@ func categoryOf(cell string) (category string, ok bool) {
 		return "", false
 	case isFiller(cell):
 		return "", true
-	case identifier.MatchString(cell):
+	case identifier().MatchString(cell):
 		return otherValue, true
 	}
 	return textutil.Clean(cell), true

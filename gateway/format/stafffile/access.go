@@ -3,13 +3,13 @@
 package stafffile
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/cluster/desk/rota"
 	"refdesk/cluster/lib/textutil"
 	"refdesk/gateway/format/sheet"
@@ -42,20 +42,20 @@ var (
 	traineeRoles    = sheet.NewVocabulary("trainee student studentworker studentassistant hilfskraft stagiaire becario becaria")
 	viewerRoles     = sheet.NewVocabulary("viewer readonly viewonly reader none lightagent observer beobachter observateur observador")
 
-	blockedHeading = regexp.MustCompile(`disabled|deactiv|inactiv|suspend|lock|blo[cq]|delet|^(?:is|has)?left|gesperrt|^(?:is)?(?:customer|guest|enduser)$`)
-	activeHeading  = regexp.MustCompile(`^(?:is)?(?:user|account|login|signin|currently)(?:is)?(?:active|enabled|allowed)$|^(?:is)?(?:agent|staff)$`)
-	leavingHeading = regexp.MustCompile(`^last(?:work|day)|^(?:dateof)?(?:leaving|left|exit|separation|departure|retire|terminat|resign)|` +
+	blockedHeading = lazyregexp.New(`disabled|deactiv|inactiv|suspend|lock|blo[cq]|delet|^(?:is|has)?left|gesperrt|^(?:is)?(?:customer|guest|enduser)$`)
+	activeHeading  = lazyregexp.New(`^(?:is)?(?:user|account|login|signin|currently)(?:is)?(?:active|enabled|allowed)$|^(?:is)?(?:agent|staff)$`)
+	leavingHeading = lazyregexp.New(`^last(?:work|day)|^(?:dateof)?(?:leaving|left|exit|separation|departure|retire|terminat|resign)|` +
 		`^(?:date)?(?:deactivat|disabled|suspen|delet|offboard)|` +
 		`^(?:employment|appointment|account|access|contract)(?:end|expir)`)
 
 	// deniedLabel matches a folded note about a former colleague, or a kind of account that is not a
 	// colleague's.
-	deniedLabel = regexp.MustCompile(`^(?:(?:account|has) )?(?:left (?:in|on|the|\d+)|retired|resigned|terminated|deactivated|` +
+	deniedLabel = lazyregexp.New(`^(?:(?:account|has) )?(?:left (?:in|on|the|\d+)|retired|resigned|terminated|deactivated|` +
 		`disabled (?:by|on|per|\d+)|no longer (?:with|works|employed|here))\b|^(?:do not use|bot|alum|library-walk-in|` +
 		`(?:shared|room|equipment|discovery|service|test) ?(?:mailbox|account)|\S*bin/(?:nologin|false))$|` +
 		`^former (?:staff|employee|librarian)|[(,-] ?(?:retired|resigned|former|deactivated)\)?$`)
 	// nameMarker matches the label in "Ida Fenn (left)", "Ida Fenn - left" and "LEFT - Ida Fenn".
-	nameMarker = regexp.MustCompile(`[\[(]([^\])]+)|^(\S+) - | - (.+)$`)
+	nameMarker = lazyregexp.New(`[\[(]([^\])]+)|^(\S+) - | - (.+)$`)
 
 	employmentTypes = sheet.NewVocabulary("fulltime parttime ft pt permanent temporary hourly salaried casual occasional faculty vollzeit teilzeit")
 )
@@ -64,19 +64,19 @@ var (
 func detectAccessColumn(heading, cell string) string {
 	_, isFlag := sheet.Bool(cell)
 	switch {
-	case isFlag && blockedHeading.MatchString(heading):
+	case isFlag && blockedHeading().MatchString(heading):
 		return "blocked"
-	case isFlag && activeHeading.MatchString(heading):
+	case isFlag && activeHeading().MatchString(heading):
 		return "active"
 	case formerStates.Has(cell), heading == "state" && sheet.Key(cell) == "disabled":
 		return "status"
 	case customerRoles.Has(cell), formerRoles.Has(cell):
 		return "role"
-	case deniedLabel.MatchString(textutil.Fold(cell)):
+	case deniedLabel().MatchString(textutil.Fold(cell)):
 		return "label"
-	case leavingHeading.MatchString(heading) && isFlag:
+	case leavingHeading().MatchString(heading) && isFlag:
 		return "blocked"
-	case leavingHeading.MatchString(heading) && isDate(cell):
+	case leavingHeading().MatchString(heading) && isDate(cell):
 		return "expires"
 	}
 	return ""
@@ -95,7 +95,7 @@ func describesStaff(cell string) bool {
 
 func isDeniedLabel(label string) bool {
 	known := formerStates.Has(label) || formerUnits.Has(label) || formerRoles.Has(label) || customerRoles.Has(label)
-	return known || deniedLabel.MatchString(textutil.Fold(label))
+	return known || deniedLabel().MatchString(textutil.Fold(label))
 }
 
 func allowsAccess(field, heading, cell string) bool {

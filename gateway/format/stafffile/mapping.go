@@ -6,11 +6,11 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/gateway/format/sheet"
 )
 
@@ -72,7 +72,7 @@ func (m mapper) markers(row sheet.Row, name string) error {
 	}
 
 	for _, text := range slices.Compact([]string{name, row.Cell("name")}) {
-		for _, match := range nameMarker.FindAllStringSubmatch(text, -1) {
+		for _, match := range nameMarker().FindAllStringSubmatch(text, -1) {
 			if label := match[1] + match[2] + match[3]; isDeniedLabel(label) && denies(label) {
 				return fmt.Errorf("the name «%.100s» is not that of a current staff member", text)
 			}
@@ -244,7 +244,7 @@ func detectGroups(rows *sheet.Table, o Options) {
 	})
 }
 
-var endedEmployment = regexp.MustCompile(`^(?:employment|appointment|account|access|contract)(?:ended|expired)$`)
+var endedEmployment = lazyregexp.New(`^(?:employment|appointment|account|access|contract)(?:ended|expired)$`)
 
 // hasLeft reports whether a whole value says that the person's employment is over.
-func hasLeft(cell string) bool { return endedEmployment.MatchString(sheet.Key(cell)) }
+func hasLeft(cell string) bool { return endedEmployment().MatchString(sheet.Key(cell)) }

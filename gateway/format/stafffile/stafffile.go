@@ -9,11 +9,11 @@ import (
 	"fmt"
 	"io"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/cluster/lib/textutil"
 	"refdesk/gateway/format/sheet"
 )
@@ -225,12 +225,12 @@ func (t *Table) noteRemainingAccess(row sheet.Row, stored *desk.Staff, denied er
 	}
 }
 
-var emailPattern = regexp.MustCompile(`^[^\s@<>,;:"()]+@[^\s@<>,;:"()]+$`)
+var emailPattern = lazyregexp.New(`^[^\s@<>,;:"()]+@[^\s@<>,;:"()]+$`)
 
 // parseStaff reads the names and email address in a row. source is the text that gave the username.
 func parseStaff(row sheet.Row) (p desk.Staff, source string, err error) {
 	p.Email = strings.ToLower(bestEmail(row))
-	if p.Email != "" && !emailPattern.MatchString(p.Email) {
+	if p.Email != "" && !emailPattern().MatchString(p.Email) {
 		return p, source, fmt.Errorf("«%.60s» is not a valid email address", p.Email)
 	}
 
@@ -271,17 +271,17 @@ func parseStaff(row sheet.Row) (p desk.Staff, source string, err error) {
 
 // primaryProxyAddress matches the primary address in Exchange's proxyAddresses. Aliases have a
 // lowercase prefix.
-var primaryProxyAddress = regexp.MustCompile(`SMTP:([^\s@:;,]+@[\pL\d.-]+)`)
+var primaryProxyAddress = lazyregexp.New(`SMTP:([^\s@:;,]+@[\pL\d.-]+)`)
 
 // bestEmail returns the first valid email address in a row. If there is none, it returns the invalid
 // value, if any.
 func bestEmail(row sheet.Row) string {
 	for _, field := range []string{"email", "account"} {
 		for _, cell := range row.Cells(field) {
-			if m := primaryProxyAddress.FindStringSubmatch(cell); m != nil {
+			if m := primaryProxyAddress().FindStringSubmatch(cell); m != nil {
 				return m[1]
 			}
-			if emailPattern.MatchString(cell) {
+			if emailPattern().MatchString(cell) {
 				return cell
 			}
 		}

@@ -4,18 +4,18 @@ package stafffile
 
 import (
 	"fmt"
-	"regexp"
 	"strings"
 	"unicode"
 
 	"github.com/gosimple/unidecode"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/gateway/format/slugify"
 )
 
 // validAccount matches a username that needs no conversion.
-var validAccount = regexp.MustCompile(`^[a-z0-9]+([._-][a-z0-9]+)*$`)
+var validAccount = lazyregexp.New(`^[a-z0-9]+([._-][a-z0-9]+)*$`)
 
 // username derives a username from a login, the local part of an email address or a name.
 func username(text string) string {
@@ -23,7 +23,7 @@ func username(text string) string {
 	var ascii strings.Builder
 	for _, r := range text {
 		plain := unidecode.Unidecode(string(r))
-		if unicode.Is(unicode.Latin, r) && validAccount.MatchString(strings.ToLower(plain)) {
+		if unicode.Is(unicode.Latin, r) && validAccount().MatchString(strings.ToLower(plain)) {
 			ascii.WriteString(plain)
 		} else {
 			ascii.WriteRune(r)
@@ -35,7 +35,7 @@ func username(text string) string {
 // legacyUsername is username without the transliteration of letters such as ø and ß, as releases up to
 // 0.16.0 derived it.
 func legacyUsername(text string) string {
-	if account := strings.ToLower(text); validAccount.MatchString(account) {
+	if account := strings.ToLower(text); validAccount().MatchString(account) {
 		return account
 	}
 	return strings.ReplaceAll(slugify.Slug(strings.ReplaceAll(text, ".", " ")), "-", ".")

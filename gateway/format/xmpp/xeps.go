@@ -114,7 +114,8 @@ func XEPs() []XEP {
 		{421, "Anonymous Unique Occupant Identifiers", "1.0.1", Complete, "", on(OnRoom, NSOccupant)},
 		{424, "Message Retraction", "0.4.3", Complete, "Also works for messages to patrons, files and notes in chats, which are deleted from the transcript. Colleagues in the chat and the sender's other clients receive the retraction, combined with a correction, both live and through MAM. The version 0.3 syntax is also accepted.", on(OnAccount|OnChat, NSRetract, NSRetract0)},
 		{428, "Fallback Indication", "0.2.1", Complete, "The fallback text of replies is removed. A body that is only fallback text is never sent to a patron.", nil},
-		{461, "Message Replies", "0.2.1", Partial, "A reply to an internal note is held. A reply to one of the patron's older messages quotes its first words.", nil},
+		{444, "Message Reactions", "0.2.1", Partial, "A thumbs-up on a ring claims its chat. Reactions between staff are passed on. Patrons get none.", on(OnBot, NSReactions)},
+		{461, "Message Replies", "0.2.1", Partial, "A reply to a ring claims its chat, or proposes to claim it and send the text. A reply to an internal note is held. A reply to one of the patron's older messages quotes its first words.", on(OnBot, NSReply)},
 	}
 }
 

@@ -7,29 +7,19 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/console"
 	"refdesk/gateway/ops/mention"
+	"refdesk/gateway/stafftext"
 )
 
 // The bell differs from XMPP offline delivery in two ways. It also reports what colleagues did with
-// the account's tickets (console.ColleagueText), and it has one notification for each of their actions.
+// the account's tickets (stafftext.ColleagueText), and it has one notification for each of their actions.
 
-// BellText returns the text of an event in the bell, or "" if it has none.
-func (in *Inbox) BellText(e desk.Event) string {
+// BellNotice returns an event's notice in the bell. It has no text if another notification covers the event.
+func (in *Inbox) BellNotice(e desk.Event) stafftext.Notice {
 	if in.isSideEffect(e) || in.mentionsMe(e) {
-		return ""
+		return stafftext.Notice{}
 	}
-	return in.text(e)
-}
-
-// text is like BellText, but also returns the text of an event that another notification covers.
-func (in *Inbox) text(e desk.Event) string {
-	if text := console.ColleagueText(in.r, in.me, e); text != "" {
-		return text
-	}
-
-	text, _ := console.EventForWeb(in.r, in.me, e)
-	return text
+	return stafftext.EventForBell(in.r, in.me, e)
 }
 
 // IsRelevantInBell is like IsRelevant, for the bell.
@@ -73,8 +63,8 @@ func MaySupersede(me string, e desk.Event) bool {
 
 // isReported reports whether the bell has a text for an event, and that text is still true.
 func (in *Inbox) isReported(e desk.Event, now desk.Time) bool {
-	if console.ColleagueText(in.r, in.me, e) != "" {
-		return !in.isUndoneMerge(e)
+	if stafftext.ColleagueText(in.r, in.me, e) != "" {
+		return !stafftext.IsUndoneMerge(in.r, e)
 	}
 	return in.IsRelevant(e, now)
 }
@@ -82,7 +72,7 @@ func (in *Inbox) isReported(e desk.Event, now desk.Time) bool {
 // onlyInBell reports whether XMPP clients are not told of an event, so that their acknowledgements
 // don't mark it as read. They get colleagues' notes and replies in the ticket's conversation.
 func (in *Inbox) onlyInBell(e desk.Event) bool {
-	return !isColleagueEntry(e) && console.ColleagueText(in.r, in.me, e) != ""
+	return !isColleagueEntry(e) && stafftext.ColleagueText(in.r, in.me, e) != ""
 }
 
 // isColleagueEntry reports whether an event is a note or a reply by staff.
@@ -133,7 +123,7 @@ func (in *Inbox) isSideEffect(e desk.Event) bool {
 			return false
 		}
 		if isColleagueEntry(e) { // it must not turn up as news when a later hand-over replaces this one
-			return in.text(main) != ""
+			return stafftext.EventForBell(in.r, in.me, main).Text != ""
 		}
 		return in.isReported(main, e.At)
 	})

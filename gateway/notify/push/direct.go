@@ -4,7 +4,6 @@ package push
 
 import (
 	"context"
-	"fmt"
 	"time"
 
 	"refdesk/cluster/desk"
@@ -22,27 +21,6 @@ func staysUnacknowledged(ctx context.Context, store desk.Store, node desk.Actor,
 	}
 	lacks, err := desk.Get(ctx, store, node, func(r desk.Reader) bool { return r.Unacknowledged(account, e) })
 	return err == nil && lacks
-}
-
-// mayBeFromPatron reports whether e is a chat message for staff that staff did not write.
-func mayBeFromPatron(e desk.Event) bool {
-	return e.Kind == desk.ChatMessagePosted && e.Staff == "" && len(e.Audience.Staff) > 0
-}
-
-// directMessage returns the Web Push payload for an event that addresses particular staff.
-func directMessage(e desk.Event) (m message, ok bool) {
-	m.Tag = fmt.Sprintf("refdesk-%d", e.Chat)
-	switch {
-	case mayBeFromPatron(e):
-		m.Title = fmt.Sprintf("New message in chat %d", e.Chat)
-	case e.Kind == desk.TransferOffered:
-		m.Title = fmt.Sprintf("Chat %d is offered to you", e.Chat)
-	case e.Kind == desk.WakeMissed:
-		m.Title = "You are now offline"
-		m.Body = fmt.Sprintf("You missed chat %d. Open Chats to go online again.", e.Ref)
-		m.Tag = "refdesk-offline"
-	}
-	return m, m.Title != ""
 }
 
 // pushDirect sends m to the browsers of the staff whom e addresses.

@@ -27,8 +27,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lib/egress"
-	"refdesk/gateway/ops/danger"
-	"refdesk/gateway/wording"
+	"refdesk/gateway/stafftext"
 )
 
 // Delivery parameters.
@@ -89,17 +88,26 @@ func (s *Sender) Run(ctx context.Context) error {
 	return s.leader.Lead(ctx, func(ctx context.Context, term desk.Term) error {
 		defer s.failures.reset() // only the next leader can tell whether they continue
 
-		return watch(ctx, s.store, s.node, term, desk.PushSetting, s.cfg.Log, func(e desk.Event) {
-			switch m, direct := directMessage(e); {
-			case direct:
-				s.pushDirect(ctx, e, m)
-			case e.Kind == desk.ChatRang:
-				s.ring(ctx, e)
-			case e.IsHelpCall():
-				s.callForHelp(ctx, e)
-			}
-		})
+		return watch(ctx, s.store, s.node, term, desk.PushSetting, s.cfg.Log, func(e desk.Event) { s.handle(ctx, e) })
 	})
+}
+
+// handle sends an event's notification, if it has one, to the staff who can be reached only by push.
+func (s *Sender) handle(ctx context.Context, e desk.Event) {
+	p := stafftext.EventForPush(e)
+	if p.Title == "" {
+		return
+	}
+
+	m := message{Title: p.Title, Body: p.Body, Tag: p.Tag}
+	switch p.To {
+	case stafftext.PushAddressees:
+		s.pushDirect(ctx, e, m)
+	case stafftext.PushRung:
+		s.ring(ctx, e, m)
+	case stafftext.PushHelpers:
+		s.push(ctx, e, desk.Reader.PushTargetsForHelpCall, m)
+	}
 }
 
 // message is the payload that the web UI's service worker receives.
@@ -110,7 +118,7 @@ type message struct {
 }
 
 // ring announces a waiting chat to the staff who can be reached only by push.
-func (s *Sender) ring(ctx context.Context, e desk.Event) {
+func (s *Sender) ring(ctx context.Context, e desk.Event, m message) {
 	if last, ok := s.lastRing[e.Chat]; ok && e.At.Sub(last) < minRingInterval {
 		return
 	}
@@ -120,22 +128,8 @@ func (s *Sender) ring(ctx context.Context, e desk.Event) {
 
 	s.lastRing[e.Chat] = e.At
 
-	m := message{
-		Title: fmt.Sprintf("Chat %d is waiting", e.Chat),
-		Body:  e.Department,
-		Tag:   fmt.Sprintf("refdesk-%d", e.Chat),
-	}
-	department := func(r desk.Reader) (*desk.Department, error) { return r.Department(e.Department) }
-	if d, err := desk.Read(ctx, s.store, s.node, department); err == nil {
-		m.Body = wording.OneLine(d.Name)
-	}
-
-	inDanger, _ := desk.Get(ctx, s.store, s.node, func(r desk.Reader) bool {
-		chat, err := r.Chat(e.Chat)
-		return err == nil && danger.FlagsChat(r, chat)
-	})
-	if inDanger {
-		m.Body += ": the patron may be in danger"
+	if body, err := desk.Get(ctx, s.store, s.node, func(r desk.Reader) string { return stafftext.RingPushBody(r, e) }); err == nil {
+		m.Body = body
 	}
 
 	s.push(ctx, e, func(r desk.Reader, chat uint64, now desk.Time) []*desk.WebPushSubscription {
@@ -143,16 +137,6 @@ func (s *Sender) ring(ctx context.Context, e desk.Event) {
 		s.pushIfUnacknowledged(ctx, e, awake, m)
 		return r.PushTargetsForChat(chat, now)
 	}, m)
-}
-
-// callForHelp sends a call for help to the staff who can be reached only by push.
-func (s *Sender) callForHelp(ctx context.Context, e desk.Event) {
-	m := message{
-		Title: fmt.Sprintf("Help is needed in chat %d", e.Chat),
-		Body:  "Someone may be in danger. Please answer the call.",
-		Tag:   fmt.Sprintf("refdesk-help-%d", e.Chat),
-	}
-	s.push(ctx, e, desk.Reader.PushTargetsForHelpCall, m)
 }
 
 // push sends m asynchronously to the subscriptions that recipients selects for e. Requests share no

@@ -385,7 +385,7 @@ func TestRingsAreThrottled(t *testing.T) {
 	chat := p.openChat("p1")
 	at := p.Now()
 	for _, later := range []time.Duration{0, time.Second, minRingInterval} {
-		p.s.ring(t.Context(), desk.Event{Kind: desk.ChatRang, Chat: chat, Department: "reference", At: at.Add(later)})
+		p.s.handle(t.Context(), desk.Event{Kind: desk.ChatRang, Chat: chat, Department: "reference", At: at.Add(later)})
 	}
 
 	p.s.wg.Wait()

@@ -17,6 +17,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lib/lifetime"
+	"refdesk/gateway/stafftext"
 )
 
 // batchInterval is the minimum time between two streams to one XMPP push service.
@@ -80,8 +81,7 @@ func (s *XMPPSender) handle(ctx context.Context, e desk.Event) {
 		s.failures.reset()
 	case e.Kind == desk.DeviceChanged:
 		s.forgetIfRevoked(ctx, desk.PushDevice{Account: e.Staff, Device: e.Value})
-	case e.Kind == desk.ChatRang, e.Kind == desk.TransferOffered, e.Kind == desk.DirectMessageSent, e.Kind == desk.WakeMissed,
-		mayBeFromPatron(e), e.IsHelpCall():
+	case stafftext.EventForPush(e).To != 0:
 		s.notify(ctx, e)
 	}
 }

@@ -54,9 +54,14 @@ func (m Manager) AddWebhook(ctx context.Context, service Webhooks, x desk.NewWeb
 			Field: "id",
 			Text:  "A webhook with this name already exists. Choose another name.",
 		}
-	default:
+	case err != nil:
+		available, readErr := desk.Get(ctx, m.Store, m.Actor, desk.Reader.WebhookTypes)
+		if readErr != nil {
+			return "", "", readErr
+		}
+
 		var events []string
-		for _, t := range desk.WebhookTypes() {
+		for _, t := range available {
 			events = append(events, string(t))
 		}
 		err = errorMessages{

@@ -3,30 +3,30 @@
 package audience
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/gateway/wording"
 )
 
 var (
-	quoteHeaderRE = regexp.MustCompile(`(?i)^(on .* wrote:|-+ ?(original|forwarded) message ?-+)$`)
-	quotationRE   = regexp.MustCompile(`"[^"\n]*"|“[^“”]*”|«[^«»]*»|\B‘[^‘\n]*’\B|\B'\b[^\n']*(?:\b'\b[^\n']*)*'\B`)
-	linkRE        = regexp.MustCompile(`(?i)(https?://|www\.)\S*[^\s.,;!?)]`)
-	sentenceEndRE = regexp.MustCompile(`[.!?;]+(\s|$)|\n`)
-	tokenRE       = regexp.MustCompile(`[\pL\pN]+(?:['.-][\pL\pN]+)*|[,:()–—]| - `)
+	quoteHeaderRE = lazyregexp.New(`(?i)^(on .* wrote:|-+ ?(original|forwarded) message ?-+)$`)
+	quotationRE   = lazyregexp.New(`"[^"\n]*"|“[^“”]*”|«[^«»]*»|\B‘[^‘\n]*’\B|\B'\b[^\n']*(?:\b'\b[^\n']*)*'\B`)
+	linkRE        = lazyregexp.New(`(?i)(https?://|www\.)\S*[^\s.,;!?)]`)
+	sentenceEndRE = lazyregexp.New(`[.!?;]+(\s|$)|\n`)
+	tokenRE       = lazyregexp.New(`[\pL\pN]+(?:['.-][\pL\pN]+)*|[,:()–—]| - `)
 )
 
 // AnnouncedFile returns the first sentence of an English text that says that a file comes with it, or ""
 // if there is none. It skips quoted text.
 func AnnouncedFile(text string) string {
 	own := withoutQuotes(text)
-	hasLink := linkRE.MatchString(own)
-	own = linkRE.ReplaceAllString(own, "link")
+	hasLink := linkRE().MatchString(own)
+	own = linkRE().ReplaceAllString(own, "link")
 
-	for _, sentence := range sentenceEndRE.Split(own, -1) {
-		words := tokenRE.FindAllString(strings.ReplaceAll(strings.ToLower(sentence), "’", "'"), -1)
+	for _, sentence := range sentenceEndRE().Split(own, -1) {
+		words := tokenRE().FindAllString(strings.ReplaceAll(strings.ToLower(sentence), "’", "'"), -1)
 		for i, word := range words {
 			if announces := fileWords[word]; announces != nil && announces(phraseAt(words, i, hasLink)) {
 				return wording.Truncate(wording.OneLine(sentence), maxPassage)
@@ -50,12 +50,12 @@ func withoutQuotes(text string) string {
 			break
 		}
 
-		afterHeader = quoteHeaderRE.MatchString(line)
+		afterHeader = quoteHeaderRE().MatchString(line)
 		if !quoted && !afterHeader {
 			own = append(own, line)
 		}
 	}
-	return quotationRE.ReplaceAllString(strings.Join(own, "\n"), "‘…’")
+	return quotationRE().ReplaceAllString(strings.Join(own, "\n"), "‘…’")
 }
 
 // maxContextWords limits how many words on each side of a keyword are examined.

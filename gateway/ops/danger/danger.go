@@ -6,7 +6,7 @@
 //
 // It only matches phrases in the supported patron languages, so it misses hints and flags some
 // jokes. Its result must therefore drive suggestions, never actions. It may only hold back an
-// automatic email or a quote (desk.Chat.Danger).
+// automatic email or a quote (desk.Chat.Danger), or keep a ticket open (desk.IngestMail.KeepOpen).
 package danger
 
 import (
@@ -20,6 +20,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/gateway/wording"
 )
 
@@ -108,7 +109,7 @@ var quotationRE = regexp.MustCompile(`["“„«《「][^"“”«»《》「」
 // patterns holds the combined patterns of all languages.
 type patterns struct {
 	alarming, titleCues anyPattern
-	harmless            func() *regexp.Regexp
+	harmless            lazyregexp.Regexp
 }
 
 var loadPatterns = sync.OnceValue(func() (p patterns) {
@@ -121,7 +122,7 @@ var loadPatterns = sync.OnceValue(func() (p patterns) {
 		harmless = append(harmless, l.pattern(l.harmless...))
 	}
 
-	p.harmless = lazyRegexp(strings.Join(harmless, "|"))
+	p.harmless = lazyregexp.New(strings.Join(harmless, "|"))
 	return p
 })
 

@@ -3,11 +3,11 @@
 package danger
 
 import (
-	"regexp"
 	"regexp/syntax"
 	"slices"
 	"strings"
-	"sync"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // pattern is a lazily compiled regular expression with a substring prefilter. Every node checks
@@ -15,7 +15,7 @@ import (
 type pattern struct {
 	literals []string  // every match contains one of these
 	pairs    []pairSet // of each literal
-	compiled func() *regexp.Regexp
+	compiled lazyregexp.Regexp
 }
 
 // newPattern parses expr. Like regexp.MustCompile, it panics if expr is invalid.
@@ -25,15 +25,11 @@ func newPattern(expr string) pattern {
 		panic(err)
 	}
 
-	p := pattern{literals: requiredLiterals(tree), compiled: lazyRegexp(expr)}
+	p := pattern{literals: requiredLiterals(tree), compiled: lazyregexp.New(expr)}
 	for _, literal := range p.literals {
 		p.pairs = append(p.pairs, pairsOf(literal))
 	}
 	return p
-}
-
-func lazyRegexp(expr string) func() *regexp.Regexp {
-	return sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(expr) })
 }
 
 // requiredLiterals returns strings such that every match of re contains at least one, preferring

@@ -262,6 +262,7 @@ func ticketConversation(rd desk.Reader, t *desk.Ticket, entries []*desk.TicketEn
 			return nil, err
 		}
 		m := entryMessage(e)
+		m.Text = cmp.Or(rd.EmailRuleText(e), m.Text)
 		for i, f := range files {
 			c.attached = append(c.attached, archiveFile{f.Hash, fmt.Sprintf("files/%s-%d-%s", name, i+1, f.Name)})
 			if !slices.Contains(m.Files, f.Name) {

@@ -51,7 +51,7 @@ func (x Exporter) WriteLibrary(ctx context.Context, actor desk.Actor, id string,
 		}
 	}
 
-	questions, err := z.Create("questions.csv")
+	questions, err := createEntry(z, "questions.csv")
 	if err != nil {
 		return t, err
 	}
@@ -79,7 +79,7 @@ func (x Exporter) WriteLibrary(ctx context.Context, actor desk.Actor, id string,
 func (x Exporter) writeTable(
 	ctx context.Context, actor desk.Actor, z *zip.Writer, l *desk.Library, kind Kind, count *int,
 ) (files []archiveFile, err error) {
-	w, err := z.Create(kind.Name + ".csv")
+	w, err := createEntry(z, kind.Name+".csv")
 	if err != nil {
 		return nil, err
 	}

@@ -11,6 +11,7 @@ import (
 	"io"
 	"slices"
 	"strings"
+	"time"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/wording"
@@ -172,7 +173,7 @@ func personTicket(email string) conversationReader {
 }
 
 func writeJSON(z *zip.Writer, name string, what any) error {
-	f, err := z.Create(name)
+	f, err := createEntry(z, name)
 	if err != nil {
 		return err
 	}
@@ -181,9 +182,14 @@ func writeJSON(z *zip.Writer, name string, what any) error {
 	return out.Encode(what)
 }
 
+// createEntry is like z.Create, but dates the entry with the current time.
+func createEntry(z *zip.Writer, name string) (io.Writer, error) {
+	return z.CreateHeader(&zip.FileHeader{Name: name, Method: zip.Deflate, Modified: time.Now()})
+}
+
 // addToZip adds a file to z.
 func addToZip(z *zip.Writer, name string, content io.Reader) error {
-	f, err := z.Create(name)
+	f, err := createEntry(z, name)
 	if err == nil {
 		_, err = io.Copy(f, content)
 	}

@@ -6,9 +6,11 @@ import (
 	"archive/zip"
 	"bytes"
 	"context"
+	"io"
 	"io/fs"
 	"strings"
 	"testing"
+	"time"
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
@@ -69,6 +71,44 @@ func TestExportAfterMerge(t *testing.T) {
 		check(err)
 		if len(files) != tc.files {
 			t.Errorf("files of %s = %v, want %d", tc.person, files, tc.files)
+		}
+	}
+}
+
+func TestArchiveEntriesAreDated(t *testing.T) {
+	store := desktest.NewCurrentStore()
+	if err := store.Library(); err != nil {
+		t.Fatal(err)
+	}
+
+	admin := desk.Actor{Kind: desk.AdminKind}
+	library := &desk.SetLibrary{Library: desk.Library{ID: "north", Name: "North", Departments: []string{"reference"}}}
+	if _, err := store.Do(t.Context(), desk.Request{Actor: admin, Command: library}); err != nil {
+		t.Fatal(err)
+	}
+
+	export := Exporter{Store: store, Files: new(desktest.Blobs), Patrons: emptyDirectory{}}
+	for subject, write := range map[string]func(context.Context, desk.Actor, string, io.Writer) (Tally, error){
+		"alice@patron.test": export.WritePerson,
+		"north":             export.WriteLibrary,
+	} {
+		start := time.Now().Truncate(time.Second)
+		var out bytes.Buffer
+		if _, err := write(t.Context(), admin, subject, &out); err != nil {
+			t.Fatal(err)
+		}
+
+		z, err := zip.NewReader(bytes.NewReader(out.Bytes()), int64(out.Len()))
+		if err != nil || len(z.File) == 0 {
+			t.Fatalf("%s: got error %v, want an archive with entries", subject, err)
+		}
+		for _, f := range z.File {
+			if f.Modified.Before(start) || f.Modified.After(time.Now()) {
+				t.Errorf("%s: date of %s = %v, want about %v", subject, f.Name, f.Modified, start)
+			}
+			if f.Method != zip.Deflate {
+				t.Errorf("%s: method of %s = %d, want Deflate", subject, f.Name, f.Method)
+			}
 		}
 	}
 }

@@ -5,6 +5,7 @@ package importer
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -101,9 +102,9 @@ func planConversations(ctx context.Context, d *Importer, f *File) (*Plan, error)
 	first, _ := t.At(0)
 	last, _ := t.At(count - 1)
 	day := func(c desk.Conversation) string { return c.Opened.Std().In(t.Zone()).Format(time.DateOnly) }
-	p.describe = func(p *Plan) string {
-		s := fmt.Sprintf("%s from %s to %s, %s skipped.",
-			wording.CountPlain(count, noun), day(first), day(last), wording.CountPlain(p.Skipped, "row"))
+	contents := fmt.Sprintf("%s from %s to %s", wording.CountPlain(count, noun), day(first), day(last))
+	p.describe = func(p *Plan) string { // must not refer to t; see ReleaseFile
+		s := fmt.Sprintf("%s, %s skipped.", contents, wording.CountPlain(p.Skipped, "row"))
 		if same > 0 {
 			s += fmt.Sprintf(" Imported before, and not added again: %d.", same)
 		}
@@ -139,6 +140,30 @@ func planConversations(ctx context.Context, d *Importer, f *File) (*Plan, error)
 		return d.Begin(ctx, &f.Import)
 	}
 	return p, nil
+}
+
+// ReleaseFile frees the file of an applied plan of chats or tickets, for a caller that keeps the plan
+// until the Worker is done. Any string in the plan may be a slice of the whole file, so it copies them.
+// Details that only a preview needs are lost.
+func (p *Plan) ReleaseFile() error {
+	var kept struct {
+		Report sheet.Report
+		Rows   []Row
+	}
+	kept.Report = p.Report
+	kept.Rows = p.Rows
+	data, err := json.Marshal(kept)
+	if err != nil {
+		return err
+	}
+
+	kept.Report = sheet.Report{}
+	kept.Rows = nil
+	err = json.Unmarshal(data, &kept)
+	p.Report = kept.Report
+	p.Rows = kept.Rows
+	p.Conversations.Departments = nil
+	return err
 }
 
 func wasOrWere(n int) string {

@@ -11,6 +11,7 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/format/sheet"
 )
 
 // workbooksWithHiddenSheet converts tables of CSV without quotes to an XLSX and an XML workbook. Their
@@ -95,7 +96,7 @@ func TestVisibleSheetBeatsHiddenOne(t *testing.T) {
 	assertReadsSheet(t, desk.ImportedFAQs, "", "«Sheet2» only", "Question,Views,Topics\nKites?,3,Toys", "Question,Answer\nKites?,Yes.")
 }
 
-func TestHiddenSheetBeatsCoverSheet(t *testing.T) {
+func TestHiddenSheetBeatsCoverSheetButAsks(t *testing.T) {
 	for kind, table := range oldSheets {
 		headings, _, _ := strings.Cut(table, "\n")
 		for _, cover := range []string{
@@ -106,7 +107,14 @@ func TestHiddenSheetBeatsCoverSheet(t *testing.T) {
 			"Column,Meaning\nName,As on the badge\nEmail,At work\nQuestion,As asked\nDate,When it was",
 			headings[:strings.LastIndexByte(headings, ',')], // a template without rows
 		} {
-			assertReadsSheet(t, kind, "", "the sheet «Old» is hidden", cover)
+			for _, file := range workbooksWithHiddenSheet(t, table, cover) {
+				d := newReimportDesk(t, desk.Level)
+				d.answerDoubt("library", "north")
+				d.assertRefused(t, kind, file, sheet.HiddenSheetDoubt)
+
+				d.answerDoubt(sheet.HiddenSheetDoubt, "import")
+				d.importFile(kind, file)
+			}
 		}
 	}
 }

@@ -124,7 +124,7 @@ func (d *Importer) view(ctx context.Context, f func(desk.Reader) error) error {
 // File is a file to import. The embedded Import holds the parsing options and need not be stored.
 type File struct {
 	desk.Import
-	Body  io.Reader // ideally a *Body or *bytes.Buffer, whose length is known; a buffer is consumed
+	Body  io.Reader // ideally a *Body, whose length is known and which waits on disk
 	Owner string    // saved replies only: the owning account, or "" for shared replies
 	Table bool      // FAQs only: parse as a table instead of detecting the format
 
@@ -168,8 +168,9 @@ func (e *FileError) Error() string { return e.err.Error() }
 func (e *FileError) Unwrap() error { return e.err }
 
 // Plan plans an import without changing anything. On a *FileError that mapping the columns could
-// fix, the returned Plan lists the columns.
+// fix, the returned Plan lists the columns. It waits while another file is being read.
 func (d *Importer) Plan(ctx context.Context, kind desk.ImportKind, f *File) (*Plan, error) {
 	f.ID = cmp.Or(f.ID, NewID(time.Now()))
-	return KindOf(kind).plan(ctx, d, f)
+	p, err := queued(ctx, func() (*Plan, error) { return KindOf(kind).plan(ctx, d, f) })
+	return cmp.Or(p, &Plan{}), err
 }

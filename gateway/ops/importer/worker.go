@@ -112,7 +112,7 @@ func (w *Worker) importFile(ctx context.Context, i *desk.Import) error {
 		return err
 	}
 
-	f, err := w.desk.readTranscript(ctx, i, body, false)
+	f, err := queued(ctx, func() (*conversationfile.File, error) { return w.desk.readTranscript(ctx, i, body, false) })
 	_ = body.Close()
 	if fileErr, ok := errors.AsType[*FileError](err); ok {
 		_, err = w.desk.Do(ctx, &desk.EndImport{ID: i.ID, Failed: fileErr.Error()})

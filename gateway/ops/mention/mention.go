@@ -8,13 +8,13 @@ import (
 	"context"
 	"crypto/sha256"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/gateway/ops/colleague"
 	"refdesk/gateway/wording"
 )
@@ -33,21 +33,21 @@ const roomSeparator = "-room-"
 
 // tokenRE matches an @name, capturing the name. It also matches URLs and email addresses, to skip the @
 // inside them. Their local part must end in Latin script, because other scripts need no space before a mention.
-var tokenRE = regexp.MustCompile(`[@＠]([\pL\pN][\pL\pM\pN._-]*)` +
+var tokenRE = lazyregexp.New(`[@＠]([\pL\pN][\pL\pM\pN._-]*)` +
 	`|(?:://|\.\pL{2,}/)[\pL\pM\pN_./@+%~:?=&#-]*` +
 	`|[\p{Latin}\pN][_+-]*@`)
 
 // domainRE matches the start of a domain name.
-var domainRE = regexp.MustCompile(`^[^.]+\.[\pL\pN]`)
+var domainRE = lazyregexp.New(`^[^.]+\.[\pL\pN]`)
 
 // latinNameRE matches the name in text such as "ben看一下" or "ben_".
-var latinNameRE = regexp.MustCompile(`^[\p{Latin}\pM\pN._-]*[\p{Latin}\pM\pN]`)
+var latinNameRE = lazyregexp.New(`^[\p{Latin}\pM\pN._-]*[\p{Latin}\pM\pN]`)
 
 // separateRE matches an @name that is not attached to the text before it.
-var separateRE = regexp.MustCompile(`(?:^|[^\pL\pN_/@+-])@([\pL\pN][\pL\pM\pN._-]*)`)
+var separateRE = lazyregexp.New(`(?:^|[^\pL\pN_/@+-])@([\pL\pN][\pL\pM\pN._-]*)`)
 
 // nameRE matches up to four words that may be a name, as in "Ana Lima" or "D'Arcy".
-var nameRE = regexp.MustCompile(`^[\pL\pM\pN._-]+(?:[ '’][\pL\pM\pN._-]+){0,3}`)
+var nameRE = lazyregexp.New(`^[\pL\pM\pN._-]+(?:[ '’][\pL\pM\pN._-]+){0,3}`)
 
 // Notify sends a direct message to each colleague who is named as @name in a note and may
 // read it. saved is the result of the command that stored the note. Repeating the call sends nothing
@@ -119,7 +119,7 @@ func notifyEach(ctx context.Context, store desk.Store, author desk.Actor, text, 
 func Find(note string, staff []*desk.Staff) (found []*desk.Staff, warnings []string) {
 	seen := map[string]bool{}
 	var unknown []string
-	matches := slices.DeleteFunc(tokenRE.FindAllStringSubmatchIndex(note, -1), func(m []int) bool { return m[2] < 0 })
+	matches := slices.DeleteFunc(tokenRE().FindAllStringSubmatchIndex(note, -1), func(m []int) bool { return m[2] < 0 })
 	for i, match := range matches {
 		if i == maxNames {
 			warnings = append(warnings, fmt.Sprintf("Only the first %d names were looked up.", maxNames))
@@ -127,12 +127,12 @@ func Find(note string, staff []*desk.Staff) (found []*desk.Staff, warnings []str
 		}
 
 		name, named := Leading(note[match[2]:], staff)
-		if latin := latinNameRE.FindString(name); len(named) == 0 && latin != "" {
+		if latin := latinNameRE().FindString(name); len(named) == 0 && latin != "" {
 			name, named = Leading(latin, staff)
 		}
 
 		before, _ := utf8.DecodeLastRuneInString(note[:match[0]])
-		isAddress := len(named) == 0 && unicode.In(before, unicode.L, unicode.N) && domainRE.MatchString(name)
+		isAddress := len(named) == 0 && unicode.In(before, unicode.L, unicode.N) && domainRE().MatchString(name)
 		if isAddress || seen[strings.ToLower(name)] {
 			continue
 		}
@@ -170,7 +170,7 @@ func Mentions(r desk.Reader, note, account string) bool {
 // It skips handles of the form @name@host, and like Find looks up at most maxNames names.
 // It recognises fewer forms than Find, and must not learn more: a match holds a reply to a patron.
 func Index(text string, staff []*desk.Staff, accept func(name string, p *desk.Staff) bool) int {
-	for _, match := range separateRE.FindAllStringSubmatchIndex(text, maxNames) {
+	for _, match := range separateRE().FindAllStringSubmatchIndex(text, maxNames) {
 		name, named := Leading(text[match[2]:], staff)
 		isHandle := strings.HasPrefix(text[match[3]:], "@")
 		if !isHandle && slices.ContainsFunc(named, func(p *desk.Staff) bool { return accept(name, p) }) {
@@ -184,7 +184,7 @@ func Index(text string, staff []*desk.Staff, accept func(name string, p *desk.St
 // may mean. Only whole names count, because the author is not told who was notified. If there is no
 // match, name is the first word.
 func Leading(text string, staff []*desk.Staff) (name string, named []*desk.Staff) {
-	name = nameRE.FindString(text)
+	name = nameRE().FindString(text)
 	for {
 		name = strings.TrimRight(name, ".-")
 		if found, quality := colleague.Match(name, staff); quality.Whole() {

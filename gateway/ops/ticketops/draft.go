@@ -29,11 +29,26 @@ func (o Ops) SetDraftRecipients(ctx context.Context, d *desk.Draft, to []string)
 		return !slices.ContainsFunc(to, func(address string) bool { return desk.SameAddress(address, typed) })
 	})
 
-	return o.Commit(ctx, "", &desk.SaveDraft{
+	x := saveUnchanged(d)
+	x.To = to
+	x.Also = strings.Join(options.Cc, ", ")
+	x.Options = options
+	return o.Commit(ctx, "", x)
+}
+
+// SetDraftText replaces the text of the actor's draft reply, and keeps its files and options.
+func (o Ops) SetDraftText(ctx context.Context, d *desk.Draft, text string) (desk.Result, error) {
+	x := saveUnchanged(d)
+	x.Text = text
+	return o.Commit(ctx, "", x)
+}
+
+func saveUnchanged(d *desk.Draft) *desk.SaveDraft {
+	return &desk.SaveDraft{
 		Ticket: d.Ticket, Version: d.Version, Text: d.Text(), Formatted: d.Formatted,
-		To: to, Also: strings.Join(options.Cc, ", "), Options: options,
+		To: d.To, Also: d.Also, Options: d.Options,
 		Note: d.Note, NoteFiles: d.NoteFiles, NoteMissingFile: d.NoteMissingFile,
-	})
+	}
 }
 
 // DraftLine is a message from an XMPP client that continues a draft.

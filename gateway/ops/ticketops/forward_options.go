@@ -17,6 +17,9 @@ type ForwardOption struct {
 	Selected bool
 }
 
+// TooLarge reports whether the option is a file that no forward has room for.
+func (o ForwardOption) TooLarge() bool { return o.File.Size > desk.MaxAttachedBytes }
+
 // ForwardOptions lists what a forward of t can include. It preselects the conversation with the patron,
 // unless that is confidential, and one message with its files: the given one, or the patron's latest.
 func ForwardOptions(rd desk.Reader, t *desk.Ticket, message desk.EntryRef) []ForwardOption {
@@ -54,6 +57,10 @@ func ForwardOptions(rd desk.Reader, t *desk.Ticket, message desk.EntryRef) []For
 			option.Selected = inMessage
 		}
 
+		if option.TooLarge() {
+			option.Selected = false
+			option.Label += " (too large to forward)"
+		}
 		if item.MayRepeat {
 			option.Selected = false
 			option.Label += " (" + strings.ToLower(wording.MayRepeatRedacted) + ")"

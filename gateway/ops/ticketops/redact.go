@@ -40,6 +40,11 @@ func selectItem(x *desk.RedactTicket, id string) error {
 	return err
 }
 
+// EntryItemID returns the ID of the RedactionItem that is a whole entry.
+func EntryItemID(e desk.EntryRef) string {
+	return fmt.Sprintf(redactionID, e.Ticket, e.Entry, 0, false)
+}
+
 // RedactionItems lists what can be redacted of an entry: all of it, each attachment, the trimmed text
 // and the original.
 func RedactionItems(rd desk.Reader, e *desk.TicketEntry) (items []RedactionItem) {

@@ -3,14 +3,13 @@
 package triage
 
 import (
-	"regexp"
 	"slices"
 	"strings"
-	"sync"
 	"unicode"
 	"unicode/utf8"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // maxHoldingRunes is the length above which a message is assumed to contain an answer.
@@ -55,23 +54,21 @@ const (
 )
 
 var (
-	courtesyRE         = lazyRegexp(`^(` + courtesy + `|` + apologyPhrases + `)?$`)
-	apologyRE          = lazyRegexp(`^(` + apologyPhrases + `)$`)
-	greetingRE         = lazyRegexp(`^(` + greetings + `)$`)
-	ticketRE           = lazyRegexp(`\b(` + ticketPhrases + `)\b`)
-	durationRE         = lazyRegexp(`^(just )?` + duration + `$`)
-	durationQuestionRE = lazyRegexp(`\b(` + durationQuestions + `)\b`)
-	waitQuestionRE     = lazyRegexp(`\b(` + waitQuestions + `)\b`)
+	courtesyRE         = lazyregexp.New(`^(` + courtesy + `|` + apologyPhrases + `)?$`)
+	apologyRE          = lazyregexp.New(`^(` + apologyPhrases + `)$`)
+	greetingRE         = lazyregexp.New(`^(` + greetings + `)$`)
+	ticketRE           = lazyregexp.New(`\b(` + ticketPhrases + `)\b`)
+	durationRE         = lazyregexp.New(`^(just )?` + duration + `$`)
+	durationQuestionRE = lazyregexp.New(`\b(` + durationQuestions + `)\b`)
+	waitQuestionRE     = lazyregexp.New(`\b(` + waitQuestions + `)\b`)
 
-	holdingRE = sync.OnceValue(func() *regexp.Regexp {
-		wait := `(` + waitPhrases + `)( (` + courtesy + `))*( (while|whilst|and i|and ill) .*)?`
-		work := `(.* )?(` + workPhrases + `)( .*)?`
-		return regexp.MustCompile(`^((yes|` + courtesy + `) )*(` + wait + `|` + work + `)$`)
-	})
+	holdingRE = lazyregexp.New(holdingPattern())
 )
 
-func lazyRegexp(pattern string) func() *regexp.Regexp {
-	return sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(pattern) })
+func holdingPattern() string {
+	wait := `(` + waitPhrases + `)( (` + courtesy + `))*( (while|whilst|and i|and ill) .*)?`
+	work := `(.* )?(` + workPhrases + `)( .*)?`
+	return `^((yes|` + courtesy + `) )*(` + wait + `|` + work + `)$`
 }
 
 // Patron describes the recipient of a staff message.

@@ -59,10 +59,15 @@ func (b Backlog) missedInDanger(r desk.Reader, department string) (out []Missed)
 		}
 
 		if chat.List() == desk.Missed && danger.FlagsChat(r, chat) {
-			out = append(out, newMissed(r, r.MissedChat(chat), chat))
+			out = append(out, MissedChat(r, chat))
 		}
 	}
 	return out
+}
+
+// MissedChat returns a chat's entry in the list of missed chats.
+func MissedChat(r desk.Reader, chat *desk.Chat) Missed {
+	return newMissed(r, r.MissedChat(chat), chat)
 }
 
 func newMissed(r desk.Reader, row desk.MissedChat, chat *desk.Chat) Missed {
@@ -87,7 +92,7 @@ func readMissed(r desk.Reader, rows []desk.MissedChat) (out []Missed) {
 func (b Backlog) readFollowUps(r desk.Reader, department string) (out []Missed) {
 	for _, chat := range r.Chats(desk.ChatFilter{State: desk.Claimed, Department: department}) {
 		if chat.Unreachable() {
-			out = append(out, newMissed(r, r.MissedChat(chat), chat))
+			out = append(out, MissedChat(r, chat))
 		}
 	}
 

@@ -21,6 +21,9 @@ import (
 // Body is the body limit of routes that receive a file in a multipart form.
 var Body = web.UploadBody(desk.MaxFile, desk.MaxFile+web.MaxBody)
 
+// ReplyBody is like Body for the files of a ticket's reply box.
+var ReplyBody = web.UploadBody(desk.MaxReplyFile, desk.MaxReplyFile+web.MaxBody)
+
 // maxID is the maximum length of a client's ID for an upload.
 const maxID = 64
 
@@ -63,6 +66,19 @@ func (u Upload) AttachmentCommand(session string) *desk.AddFile {
 // any order. Other parts are ignored. Concurrent uploads are limited per key. Client errors are of type
 // *web.Problem.
 func (s *Service) Receive(r *http.Request, key string) (Upload, error) {
+	return s.receive(r, key, desk.MaxFile)
+}
+
+// ReceiveForReply is like Receive for a route with ReplyBody.
+func (s *Service) ReceiveForReply(r *http.Request, key string) (Upload, error) {
+	u, err := s.receive(r, key, desk.MaxReplyFile)
+	if errors.Is(err, ErrTooLarge) {
+		err = web.TooLarge(ReplyBody.TooLarge)
+	}
+	return u, err
+}
+
+func (s *Service) receive(r *http.Request, key string, limit int64) (Upload, error) {
 	release, ok := s.uploads.Take(key)
 	if !ok {
 		return Upload{}, web.Throttled(5*time.Second, "Too many files at once; send this one again with the same id.")
@@ -74,7 +90,7 @@ func (s *Service) Receive(r *http.Request, key string) (Upload, error) {
 		return Upload{}, err
 	}
 
-	u, err := s.readParts(r.Context(), parts)
+	u, err := s.readParts(r.Context(), parts, limit)
 	if err == nil && u.Hash == "" {
 		err = web.Invalid("file", "The request contains no file.")
 	}
@@ -82,7 +98,7 @@ func (s *Service) Receive(r *http.Request, key string) (Upload, error) {
 }
 
 // readParts reads the parts of the body.
-func (s *Service) readParts(ctx context.Context, parts *Parts) (u Upload, err error) {
+func (s *Service) readParts(ctx context.Context, parts *Parts, limit int64) (u Upload, err error) {
 	for {
 		p, err := parts.Next()
 		if p == nil {
@@ -98,7 +114,7 @@ func (s *Service) readParts(ctx context.Context, parts *Parts) (u Upload, err er
 			if u.Hash != "" {
 				return u, web.Invalid("file", "One file at a time.")
 			}
-			err = parts.ReadFile(func() error { return s.storeFile(ctx, PartName(p), p, &u) })
+			err = parts.ReadUpTo(limit, func() error { return s.storeFile(ctx, PartName(p), p, limit, &u) })
 		}
 		if err != nil {
 			return u, err
@@ -115,15 +131,15 @@ func readValue(part io.Reader) (string, error) {
 	return string(value), nil
 }
 
-// Store is like Receive, for a file that does not come from a request.
+// Store is like ReceiveForReply, for a file that does not come from a request.
 func (s *Service) Store(ctx context.Context, name string, content io.Reader) (u Upload, err error) {
-	err = s.storeFile(ctx, desk.FileName(name), content, &u)
+	err = s.storeFile(ctx, desk.FileName(name), content, desk.MaxReplyFile, &u)
 	return u, err
 }
 
 // storeFile stores a file on a majority of the nodes. The file is streamed, never held
 // in memory.
-func (s *Service) storeFile(ctx context.Context, name string, content io.Reader, u *Upload) error {
+func (s *Service) storeFile(ctx context.Context, name string, content io.Reader, limit int64, u *Upload) error {
 	in := &errorReader{r: content}
 	file := bufio.NewReaderSize(in, sniffLen)
 	head, err := file.Peek(sniffLen)
@@ -136,7 +152,7 @@ func (s *Service) storeFile(ctx context.Context, name string, content io.Reader,
 
 	u.Name = name
 	u.Type = TypeOf(head, u.Name)
-	hash, size, err := PutPhoto(ctx, s.blobs, file)
+	hash, size, err := PutPhoto(ctx, s.blobs, file, limit)
 	switch {
 	case in.err != nil:
 		return BodyProblem(in.err)
@@ -153,14 +169,14 @@ func (s *Service) storeFile(ctx context.Context, name string, content io.Reader,
 
 // PutPhoto stores a file in blobs, stripping location metadata if it is a photo. It reads file to
 // EOF.
-func PutPhoto(ctx context.Context, blobs desk.Blobs, file io.Reader) (hash string, size int64, err error) {
+func PutPhoto(ctx context.Context, blobs desk.Blobs, file io.Reader, limit int64) (hash string, size int64, err error) {
 	stripped, err := photo.Strip(file)
 	if err != nil {
 		return "", 0, err
 	}
 	defer func() { _ = stripped.Close() }()
 
-	hash, size, err = blobs.Put(ctx, stripped, desk.MaxFile)
+	hash, size, err = blobs.Put(ctx, stripped, limit)
 	if err == nil {
 		_, err = io.Copy(io.Discard, file) // trailing data after an image is not stored
 	}

@@ -46,7 +46,7 @@ type AdminDeps struct {
 func (p *Pages) addAdminPages(d AdminDeps, uploads *files.Service) {
 	s := p.service
 
-	p.account = account.New(s, account.Deps{Connect: d.Connect, Push: d.Push})
+	p.account = account.New(s, account.Deps{ChatURL: d.ChatURL, Connect: d.Connect, Push: d.Push})
 	p.departments = departments.New(s, departments.Deps{ChatURL: d.ChatURL, Synonyms: d.FAQSearch})
 	p.faqs = faqs.New(s, faqs.Deps{
 		ChatURL: d.ChatURL,

@@ -36,8 +36,8 @@ func uploadLimits() map[string]web.BodyLimit {
 	rotaFile := web.UploadBody(rotas.MaxRotaFile, rotas.MaxRotaFile)
 	limits := map[string]web.BodyLimit{
 		board.FilesPath:      files.Body,
-		tickets.NewFilesPath: files.Body,
-		tickets.FilesPath:    files.Body,
+		tickets.NewFilesPath: files.ReplyBody,
+		tickets.FilesPath:    files.ReplyBody,
 		faqs.PicturesPath:    files.Body,
 		"/widget":            departments.WidgetBody,
 		"/rota/{id}/import":  rotaFile,

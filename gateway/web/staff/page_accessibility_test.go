@@ -198,9 +198,9 @@ func TestLooks(t *testing.T) {
 		"ana": {{"/help", "/help/staff/chats", "/help?q=snooze"}},
 		"rosa": {
 			{"/welcome", "/devices", "/second-step", "/urgent", "/sign-out/chats", "/people", "/people/ana", "/people/rosa", "/people/otto", "/departments", "/departments/reference", "/widget", "/nothing"},
-			{"/departments/reference#section-holidays", "/departments/reference/period", "/departments/reference/members"},
+			{"/departments/reference#section-holidays", "/departments/reference/period", "/departments/reference/rule", "/departments/reference/members"},
 			{"/rota", "/rota/reference?edit=1", "/figures", "/nodes", "/setup", "/details", "/mail-accounts", "/mail-accounts/new?provider=microsoft", "/audit", "/erase", "/erase/1", "/erase?sure"},
-			{"/settings", "/settings?q=zzz", "/bans", "/synonyms", "/search-model", "/sign-ins", "/sms", "/webhooks", "/api-keys", "/libraries", "/libraries/north", "/libraries/north/people", "/figures#libraries"},
+			{"/settings", "/settings?q=zzz", "/bans", "/off-campus", "/synonyms", "/search-model", "/sign-ins", "/sms", "/webhooks", "/api-keys", "/libraries", "/libraries/north", "/libraries/north/people", "/figures#libraries"},
 			{"/faqs", "/faqs?q=zzz", "/faqs/how-many-books-can-i-borrow", "/faqs/new", "/import/faqs", "/import/chats", "/import/chats/waiting", "/import/people", "/import/patrons", "/import/replies", "/replies", "/replies?edit=hours", "/outbox", "/outbox/1", "/outbox/2", "menu"},
 		},
 	} {

@@ -74,7 +74,7 @@ func (p *Pages) publicRoutes() []publicRoute {
 
 // signedInRoutes lists all other pages. A test walks both tables with every role.
 func (p *Pages) signedInRoutes() []Route {
-	return slices.Concat(p.accountRoutes(), p.questionRoutes(), p.adminRoutes(), p.importRoutes())
+	return slices.Concat(p.accountRoutes(), p.questionRoutes(), p.adminRoutes(), p.faqRoutes(), p.importRoutes())
 }
 
 // accountRoutes lists the session, help and account pages.
@@ -225,6 +225,7 @@ func (p *Pages) questionRoutes() []Route {
 		{get, "/tickets/{ticket}/redact", operator, ticket(t.RedactPage)},
 		{post, "/tickets/{ticket}/redact", operator, ticket(t.Redact)},
 		{get, "/search", operator, t.SearchPage},
+		{post, "/reply-hints", trainee, form(t.ReplyHints)},
 		{get, "/answers", trainee, t.SuggestedAnswers},
 		{get, "/outbox", operator, t.OutboxPage},
 		{post, "/outbox/incoming", operator, form(t.SimulateIncomingEmail)},
@@ -256,42 +257,7 @@ func (p *Pages) adminRoutes() []Route {
 		{get, "/record/export.csv", lead, p.stats.QuestionsFile},
 		{get, "/tickets.csv", lead, p.stats.TicketsFile},
 		{get, "/tickets.json", lead, p.stats.TicketsFile},
-		{get, "/faqs", viewer, p.faqs.FAQsPage},
-		{post, "/faqs/bulk/change", lead, form(p.faqs.ChangeFAQs)},
-		{post, "/faqs/bulk/rename-topic", lead, form(p.faqs.RenameTopic)},
-		{post, "/faqs/{slug}/delete-history", lead, form(session.WithRecord(p.faqs.FAQ, p.faqs.DeleteFAQHistory))},
-		{get, "/deleted-faqs", lead, p.faqs.DeletedFAQsPage},
-		{post, "/deleted-faqs/{id}/restore", lead, form(p.faqs.RestoreFAQ)},
-		{post, "/deleted-faqs/{id}/delete", lead, form(p.faqs.PurgeFAQ)},
-		{get, "/broken-faq-links", lead, p.faqs.BrokenFAQLinksPage},
-		{get, "/faqs/export/faqs.csv", lead, p.faqs.ExportFAQs},
-		{get, "/faqs/export/redirects.csv", lead, p.faqs.ExportFAQRedirects},
-		{get, "/faqs/pictures/f/{id}", viewer, p.faqs.FAQPicture},
-		{post, "/faqs/{slug}/reviewed", viewer, form(session.WithRecord(p.faqs.FAQ, p.faqs.MarkFAQReviewed))},
-		{get, "/faq/{slug}", viewer, p.faqs.FollowFAQLink},
-		{get, "/faq-proposals/{chat}", trainee, p.faqs.ProposeFAQPage},
-		{post, "/faq-proposals/{chat}", trainee, form(p.faqs.ProposeFAQ)},
-		{get, "/faqs/new", lead, p.faqs.NewFAQPage},
-		{post, "/faqs/new", lead, form(p.faqs.AddFAQ)},
-		{post, "/faqs/preview", lead, form(complete(faqFields, p.faqs.PreviewFAQ))},
-		{post, "/faqs/preview/answer", lead, form(p.faqs.PreviewAnswer)},
-		{post, "/faqs/editor/html", lead, form(p.faqs.AnswerToHTML)},
-		{post, "/faqs/editor/markdown", lead, form(p.faqs.AnswerToMarkdown)},
-		{get, "/faqs/links/find", lead, p.faqs.FindLinkTargets},
 		{post, "/patrons/clear", lead, form(p.imports.ClearPatrons)},
-		{get, "/faqs/{slug}", viewer, session.WithRecord(p.faqs.FAQ, p.faqs.FAQPage)},
-		{post, "/faqs/{slug}", lead, form(complete(faqFields, p.faqs.SaveFAQ))},
-		{post, "/faqs/{slug}/delete", lead, p.faqs.DeleteFAQ},
-		{post, "/faqs/wordings/add", lead, form(p.faqs.AddPhrasing)},
-		{post, "/faqs/wordings/dismiss", lead, form(p.faqs.DismissPhrasing)},
-		{post, "/faqs/wordings/restore", lead, form(p.faqs.RestorePhrasing)},
-		{get, "/faq-suggestions", lead, p.faqs.SuggestionsPage},
-		{post, "/faq-suggestions", lead, form(p.faqs.ReviewSuggestion)},
-		{post, "/faq-suggestions/undo", lead, form(p.faqs.UndoSuggestion)},
-		{post, "/faq-suggestions/scan", lead, form(p.faqs.ScanPastChats)},
-		{get, "/synonyms", lead, p.faqs.SynonymsPage},
-		{post, "/synonyms", lead, form(complete(synonymFields, p.faqs.SetSynonyms))},
-		{get, "/search-model", lead, p.faqs.SearchModelPage},
 		{get, "/departments", lead, p.departments.DepartmentsPage},
 		{post, "/departments", admin, form(p.departments.AddDepartment)},
 		{post, "/default-department", admin, form(p.departments.SetDefaultDepartment)},
@@ -310,6 +276,8 @@ func (p *Pages) adminRoutes() []Route {
 		{post, "/departments/{id}/delete", admin, form(session.WithRecord(p.departments.Department, p.departments.DeleteDepartment))},
 		{get, "/departments/{id}/period", lead, session.WithRecord(p.departments.Department, p.departments.PeriodPage)},
 		{post, "/departments/{id}/period", lead, form(complete(periodFields, session.WithRecord(p.departments.Department, p.departments.SetPeriod)))},
+		{get, "/departments/{id}/rule", lead, session.WithRecord(p.departments.Department, p.departments.EmailRulePage)},
+		{post, "/departments/{id}/rule", lead, form(complete(emailRuleFields, session.WithRecord(p.departments.Department, p.departments.SetEmailRule)))},
 		{get, "/departments/{id}/members", lead, session.WithRecord(p.departments.Department, p.departments.MembersPage)},
 		{post, "/departments/{id}/members", admin, form(p.departments.SetMembers)},
 		{get, "/departments/{id}/fields", lead, session.WithRecord(p.departments.Department, p.departments.FieldsPage)},
@@ -369,6 +337,8 @@ func (p *Pages) adminRoutes() []Route {
 		{get, "/audit.csv", admin, p.privacy.AuditFile},
 		{get, "/nodes", admin, p.system.NodesPage},
 		{get, session.ProblemsPath, admin, p.service.ListProblems},
+		{get, "/off-campus", admin, p.system.OffCampusPage},
+		{post, "/off-campus", admin, form(complete(offCampusFields, p.system.SetOffCampus))},
 		{post, "/settings/{name}", admin, form(complete(settingFields, p.system.SetSetting))},
 		{get, "/details", admin, p.system.DetailsPage},
 		{post, "/details", admin, form(complete(detailsFields, p.system.SetDetails))},
@@ -381,6 +351,50 @@ func (p *Pages) adminRoutes() []Route {
 		{post, "/erase/export", admin, form(p.privacy.ExportPerson)},
 		{post, "/erase/now", admin, form(p.privacy.Erase)},
 		{get, "/erase/{id}", admin, p.privacy.ErasurePage},
+	}
+}
+
+// faqRoutes lists the pages for writing and maintaining FAQs.
+func (p *Pages) faqRoutes() []Route {
+	form := session.ParsedForm
+	complete := session.RequireFields
+
+	return []Route{
+		{get, "/faqs", viewer, p.faqs.FAQsPage},
+		{post, "/faqs/bulk/change", lead, form(p.faqs.ChangeFAQs)},
+		{post, "/faqs/bulk/rename-topic", lead, form(p.faqs.RenameTopic)},
+		{post, "/faqs/{slug}/delete-history", lead, form(session.WithRecord(p.faqs.FAQ, p.faqs.DeleteFAQHistory))},
+		{get, "/deleted-faqs", lead, p.faqs.DeletedFAQsPage},
+		{post, "/deleted-faqs/{id}/restore", lead, form(p.faqs.RestoreFAQ)},
+		{post, "/deleted-faqs/{id}/delete", lead, form(p.faqs.PurgeFAQ)},
+		{get, "/broken-faq-links", lead, p.faqs.BrokenFAQLinksPage},
+		{get, "/faqs/export/faqs.csv", lead, p.faqs.ExportFAQs},
+		{get, "/faqs/export/redirects.csv", lead, p.faqs.ExportFAQRedirects},
+		{get, "/faqs/pictures/f/{id}", viewer, p.faqs.FAQPicture},
+		{post, "/faqs/{slug}/reviewed", viewer, form(session.WithRecord(p.faqs.FAQ, p.faqs.MarkFAQReviewed))},
+		{get, "/faq/{slug}", viewer, p.faqs.FollowFAQLink},
+		{get, "/faq-proposals/{chat}", trainee, p.faqs.ProposeFAQPage},
+		{post, "/faq-proposals/{chat}", trainee, form(p.faqs.ProposeFAQ)},
+		{get, "/faqs/new", lead, p.faqs.NewFAQPage},
+		{post, "/faqs/new", lead, form(p.faqs.AddFAQ)},
+		{post, "/faqs/preview", lead, form(complete(faqFields, p.faqs.PreviewFAQ))},
+		{post, "/faqs/preview/answer", lead, form(p.faqs.PreviewAnswer)},
+		{post, "/faqs/editor/html", lead, form(p.faqs.AnswerToHTML)},
+		{post, "/faqs/editor/markdown", lead, form(p.faqs.AnswerToMarkdown)},
+		{get, "/faqs/links/find", lead, p.faqs.FindLinkTargets},
+		{get, "/faqs/{slug}", viewer, session.WithRecord(p.faqs.FAQ, p.faqs.FAQPage)},
+		{post, "/faqs/{slug}", lead, form(complete(faqFields, p.faqs.SaveFAQ))},
+		{post, "/faqs/{slug}/delete", lead, p.faqs.DeleteFAQ},
+		{post, "/faqs/wordings/add", lead, form(p.faqs.AddPhrasing)},
+		{post, "/faqs/wordings/dismiss", lead, form(p.faqs.DismissPhrasing)},
+		{post, "/faqs/wordings/restore", lead, form(p.faqs.RestorePhrasing)},
+		{get, "/faq-suggestions", lead, p.faqs.SuggestionsPage},
+		{post, "/faq-suggestions", lead, form(p.faqs.ReviewSuggestion)},
+		{post, "/faq-suggestions/undo", lead, form(p.faqs.UndoSuggestion)},
+		{post, "/faq-suggestions/scan", lead, form(p.faqs.ScanPastChats)},
+		{get, "/synonyms", lead, p.faqs.SynonymsPage},
+		{post, "/synonyms", lead, form(complete(synonymFields, p.faqs.SetSynonyms))},
+		{get, "/search-model", lead, p.faqs.SearchModelPage},
 	}
 }
 

@@ -18,9 +18,11 @@ import (
 // The fields of the forms that are the same for all users.
 var (
 	colleagueFields   = always(staffMember)
+	emailRuleFields   = always("seen sender phrase department assignee tag position")
 	personFields      = always(staffMember + " seen")
 	profileFields     = always("public_name signature")
 	replyFields       = always("view name text")
+	offCampusFields   = always("seen library prefix domains")
 	synonymFields     = always("seen text")
 	mailAccountFields = always("provider address user sign_in")
 	smsNumberFields   = always("sms_number department gateway url user secret reply cap")

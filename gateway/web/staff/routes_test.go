@@ -160,6 +160,7 @@ var pageRights = []pageRight{
 	{route: "GET /tickets/{ticket}/redact", least: operator, does: nothing},
 	{route: "POST /tickets/{ticket}/redact", least: operator, does: nothing},
 	{route: "GET /search", least: operator, does: nothing},
+	{route: "POST /reply-hints", least: trainee, does: nothing},
 	{route: "GET /answers", least: trainee, does: nothing},
 	{route: "GET /outbox", least: operator, does: reads},
 	{route: "POST /outbox/incoming", least: operator, does: nothing},
@@ -212,6 +213,8 @@ var pageRights = []pageRight{
 	{route: "POST /faq-suggestions", least: lead, does: nothing},
 	{route: "POST /faq-suggestions/undo", least: lead, does: nothing},
 	{route: "POST /faq-suggestions/scan", least: lead, does: nothing},
+	{route: "GET /off-campus", least: admins, does: nothing},
+	{route: "POST /off-campus", least: admins, does: nothing},
 	{route: "GET /synonyms", least: lead, does: nothing},
 	{route: "POST /synonyms", least: lead, does: nothing},
 	{route: "GET /search-model", least: lead, does: nothing},
@@ -236,6 +239,8 @@ var pageRights = []pageRight{
 	{route: "POST /departments/{id}/delete", least: admins, does: nothing},
 	{route: "GET /departments/{id}/period", least: lead, does: nothing},
 	{route: "POST /departments/{id}/period", least: lead, does: nothing}, // the fixture has no opening hours
+	{route: "GET /departments/{id}/rule", least: lead, does: nothing},
+	{route: "POST /departments/{id}/rule", least: lead, does: nothing}, // the form has neither a sender nor a phrase
 	{route: "GET /departments/{id}/members", least: lead, does: nothing},
 	{route: "POST /departments/{id}/members", least: admins, does: nothing},
 	{route: "GET /departments/{id}/fields", least: lead, does: nothing},

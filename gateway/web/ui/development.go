@@ -10,6 +10,7 @@ import (
 	"io/fs"
 	"os"
 	"os/exec"
+	"slices"
 	"strings"
 	"sync"
 
@@ -63,9 +64,15 @@ func (p *Pages) latest() *Pages {
 	return cache.pages
 }
 
-// build builds the scripts and styles, as `make generate` does, and parses everything.
+// build builds the scripts and styles, as `make generate` does, and parses everything. Until
+// the npm packages are installed it keeps the FAQ editor's script, so that it needs only Go.
 func build() (*Pages, error) {
-	if out, err := exec.Command("go", "generate", "./gateway/web/ui").CombinedOutput(); err != nil {
+	args := []string{"generate", "./gateway/web/ui"}
+	if _, err := fs.Stat(files, "node_modules"); err != nil {
+		args = slices.Insert(args, 1, "-skip=build-editor")
+	}
+
+	if out, err := exec.Command("go", args...).CombinedOutput(); err != nil {
 		return nil, fmt.Errorf("%s%w", out, err)
 	}
 	return parse()

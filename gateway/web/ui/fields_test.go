@@ -35,3 +35,22 @@ func TestFieldAttributes(t *testing.T) {
 		}
 	}
 }
+
+// The invalid function writes aria-describedby, and browsers ignore the second of two such attributes.
+func TestInvalidFieldsReferToTheirError(t *testing.T) {
+	names, err := fs.Glob(files, "templates/staff/*.html")
+	if err != nil || len(names) == 0 {
+		t.Fatalf("templates = %v, %v; want at least one", names, err)
+	}
+
+	twice := regexp.MustCompile(`aria-describedby=[^<>]*\{\{invalid [^<>]*`)
+	for _, name := range names {
+		source, err := fs.ReadFile(files, name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, attributes := range twice.FindAll(source, -1) {
+			t.Errorf("%s: got %s, want the hint only if the field is valid", name, attributes)
+		}
+	}
+}

@@ -17,6 +17,7 @@ type FormPage struct {
 	Action     string
 	Embedded   bool
 	ReplyBy    string // "" = no promise
+	Staff      AskedStaff
 
 	Subject, Link, Message, Files, Email, Name FormInput
 

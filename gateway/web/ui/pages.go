@@ -111,6 +111,7 @@ func (p ChatPage) ScriptTexts() Texts {
 type DemoPage struct {
 	Department  string // department that the widget opens
 	Departments []DepartmentLink
+	Staff       AskedStaff // one whom its patrons can ask for
 }
 
 // IndexPage ("index") is the list of departments.
@@ -161,6 +162,7 @@ type AskField struct {
 type AskForm struct {
 	Department string // slug
 	ID, Stamp  string // hidden form fields
+	Staff      AskedStaff
 	Question   string
 	Person     string
 	Email      string
@@ -171,11 +173,15 @@ type AskForm struct {
 	Bad        string // name of the invalid field
 }
 
+// AskedStaff is the member of staff whom a patron asks for. The zero value is none.
+type AskedStaff struct{ Account, Name string }
+
 // AskPage ("ask") is the standalone question form, or the confirmation after submitting it.
 type AskPage struct {
 	Frame
 	Name       string // public name of the department
 	Department string // slug
+	Staff      AskedStaff
 	Form       AskForm
 	Email      string // reply address
 	Number     uint64 // ticket number, 0 before submission

@@ -7,6 +7,8 @@
 // have no inline scripts or styles. Package locale holds every sentence that patrons read. A page
 // gets only the texts of its own language.
 //
+// Only the FAQ editor's script contains npm packages, so only build-editor.sh needs Node.js.
+//
 // Patrons' scripts are built for the oldest browsers that docs/staff/clients.md names.
 //
 // Under src, website holds the scripts that libraries embed, chat the patron's page, board the
@@ -14,8 +16,9 @@
 // help the help centre, form the hosted question form, and shared the common code.
 package ui
 
-//go:generate rm -rf dist
-//go:generate go tool -modfile=../../../.tools/go.mod esbuild src/staff/staff.ts src/staff/staff.css src/board/board.ts src/staff/widgetsetup.ts src/staff/department.ts src/staff/team.ts src/staff/faqeditor.ts src/ticket/ticket.ts src/ticket/newticket.ts src/staff/rota.ts src/staff/replies.ts src/staff/alertsettings.ts --bundle --minify --charset=utf8 --target=es2022 --format=esm --legal-comments=none --entry-names=[name]-[hash] --outdir=dist --log-level=warning
+//go:generate sh build-editor.sh
+//go:generate find dist -type f ! -name faqeditor-*.js -delete
+//go:generate go tool -modfile=../../../.tools/go.mod esbuild src/staff/staff.ts src/staff/staff.css src/board/board.ts src/staff/widgetsetup.ts src/staff/department.ts src/staff/team.ts src/ticket/ticket.ts src/ticket/newticket.ts src/staff/rota.ts src/staff/replies.ts src/staff/alertsettings.ts --bundle --minify --charset=utf8 --target=es2022 --format=esm --legal-comments=none --entry-names=[name]-[hash] --outdir=dist --log-level=warning
 //go:generate go tool -modfile=../../../.tools/go.mod esbuild src/chat/chat.ts src/help/help.ts src/form/questionform.ts src/form/asked.ts --bundle --minify --charset=utf8 --target=es2020 --format=esm --legal-comments=none --entry-names=[name]-[hash] --outdir=dist --log-level=warning
 //go:generate go tool -modfile=../../../.tools/go.mod esbuild src/website/widget.ts --bundle --minify --charset=utf8 --target=es2018 --supported:dynamic-import=true --format=iife --legal-comments=none --outfile=dist/widget.js --log-level=warning
 //go:generate go tool -modfile=../../../.tools/go.mod esbuild src/website/panel.ts src/website/invite.ts --bundle --minify --charset=utf8 --target=es2020 --format=esm --legal-comments=none --outdir=dist --log-level=warning

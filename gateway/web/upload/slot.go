@@ -78,7 +78,7 @@ func (s *Service) put(w http.ResponseWriter, r *http.Request) error {
 
 	// Read one extra byte to detect a body that is longer than announced.
 	body := &io.LimitedReader{R: r.Body, N: int64(sl.size) + 1}
-	hash, size, err := files.PutPhoto(r.Context(), s.blobs, body)
+	hash, size, err := files.PutPhoto(r.Context(), s.blobs, body, desk.MaxFile)
 	switch {
 	case errors.Is(err, photo.ErrDamaged):
 		return files.DamagedPhoto()

@@ -74,3 +74,26 @@ func TestBrowserKeepsOneEmbedPerContainer(t *testing.T) {
 		b.until(`d.querySelectorAll("#a div").length === 1 && !first.isConnected && $("#b div")`)
 	}
 }
+
+func TestBrowserInlineChatAsksForStaff(t *testing.T) {
+	t.Parallel()
+	site := newWebsite(t, true)
+	site.as("ana", &desk.SetStaffProfile{Account: "ana", PublicName: "Ana", Askable: true})
+	site.pages["/"] = embedPage("inline.js", `data-staff="ana"`)
+	b := newBrowser(t)
+	b.Navigate(site.url)
+	b.inChat(`$("#asking") && !$("#start").hidden && ($("#question").value = "Hello", $("#start-button").click(), true)`)
+	b.inChat(`$('[data-tick="sent"]')`)
+
+	n := site.lastChat(desk.Waiting)
+	err := site.store.View(t.Context(), desk.NodeActor("test"), func(rd desk.Reader) error {
+		chat, err := rd.Chat(n)
+		if err == nil && chat.AskedFor != "ana" {
+			t.Errorf("got a chat for %q, want one for ana", chat.AskedFor)
+		}
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+}

@@ -21,6 +21,7 @@ type openRequest struct {
 	ID         string `json:"id"`
 	Token      string `json:"token"`
 	Department string `json:"department"`
+	Staff      string `json:"staff"`
 	Question   string `json:"question"`
 	Name       string `json:"name"`
 	Email      string `json:"email"`
@@ -108,6 +109,7 @@ func (s *Service) openChat(w http.ResponseWriter, r *http.Request) error {
 	if !s.titles.Load() {
 		command.PageTitle = ""
 	}
+	command.Staff = v.asked(body.Staff).Account
 	command.Danger = danger.InText(command.Question)
 
 	if err := s.limitNetwork(r, s.chatRate, "", "Too many chats are being opened from this network."); err != nil {

@@ -59,6 +59,7 @@ func (s *Service) chatPage(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 
+	prefilled := &questionRequest{Staff: r.URL.Query().Get(staffParam), Question: cleanLine(strings.ToValidUTF8(r.URL.Query().Get("q"), ""))}
 	w.Header().Set("Cache-Control", "no-store") // the form contains a single-use ID
 	p := ui.ChatPage{
 		Frame:       frame,
@@ -88,7 +89,7 @@ func (s *Service) chatPage(w http.ResponseWriter, r *http.Request) error {
 		MailHint:    mailHint,
 		Partner:     v.partner,
 		SMS:         ui.SMSNumber(v.SMS),
-		Form:        s.newForm(v, &questionRequest{Question: cleanLine(strings.ToValidUTF8(r.URL.Query().Get("q"), ""))}),
+		Form:        s.newForm(v, prefilled),
 	}
 
 	if v.NextOpen != nil {
@@ -101,6 +102,9 @@ func (s *Service) chatPage(w http.ResponseWriter, r *http.Request) error {
 func (v departmentView) unreachable() bool {
 	return v.removed && v.State != string(desk.StateOnline) && v.State != string(desk.StateAway)
 }
+
+// demoLibrarian is the account that the demo's page offers as a subject librarian.
+const demoLibrarian = "ana"
 
 // home handles GET /: the demo's library, or the list of departments.
 func (s *Service) home(w http.ResponseWriter, r *http.Request) error {
@@ -119,7 +123,8 @@ func (s *Service) home(w http.ResponseWriter, r *http.Request) error {
 	}
 
 	if s.cfg.Demo {
-		return s.writePage(w, http.StatusOK, "demo", ui.DemoPage{Department: views.defaultDepartment().ID, Departments: departments})
+		v := views.defaultDepartment()
+		return s.writePage(w, http.StatusOK, "demo", ui.DemoPage{Department: v.ID, Departments: departments, Staff: v.asked(demoLibrarian)})
 	}
 
 	faqs, err := s.publishedFAQs(r.Context(), "")

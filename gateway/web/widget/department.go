@@ -41,6 +41,7 @@ type departmentView struct {
 
 	questions     []chatField // including those that only the form asks
 	staffName     string
+	askable       map[string]string // see desk.Reader.AskableStaff
 	isDefault     bool
 	removed       bool     // see desk.Reader.AcceptsQuestions
 	replaces      []string // IDs of archived departments whose links lead here
@@ -51,6 +52,18 @@ type departmentView struct {
 	form          formSettings
 	partner       ui.PartnerService
 	own           ui.OwnTexts
+}
+
+// staffParam is the query parameter or form field that names the account that a patron asks for.
+const staffParam = "staff"
+
+// asked returns the member of staff with an account name, or none if patrons cannot ask for them.
+func (v departmentView) asked(name string) ui.AskedStaff {
+	account := strings.ToLower(strings.TrimSpace(name))
+	if publicName, ok := v.askable[account]; ok {
+		return ui.AskedStaff{Account: account, Name: publicName}
+	}
+	return ui.AskedStaff{}
 }
 
 // formSettings are the settings of a department's hosted form.
@@ -112,6 +125,7 @@ func (s *Service) departmentViews(ctx context.Context) (departmentViews, error) 
 				SMS:        numbers[f.ID],
 				questions:  preChatFields(rd, f.ID),
 				staffName:  f.Name,
+				askable:    rd.AskableStaff(f.ID),
 				isDefault:  f.Default,
 				removed:    !rd.AcceptsQuestions(f.ID),
 

@@ -75,6 +75,10 @@ func (s *Service) newFormPage(r *http.Request, v departmentView, q *questionRequ
 	if embedded {
 		self += "&embed=1"
 	}
+	staff := v.asked(q.Staff)
+	if staff.Account != "" {
+		self += "&" + staffParam + "=" + url.QueryEscape(staff.Account)
+	}
 
 	p := &ui.FormPage{
 		Frame:      frame,
@@ -85,6 +89,7 @@ func (s *Service) newFormPage(r *http.Request, v departmentView, q *questionRequ
 		Action:     self + "&" + hostedParam + "=1",
 		Embedded:   embedded,
 		ReplyBy:    frame.Help.Ask.ReplyBy,
+		Staff:      staff,
 		MaxFiles:   s.maxAttachments(),
 	}
 	fillInputs(p, v, q)

@@ -21,6 +21,7 @@ import (
 type questionRequest struct {
 	ID         string            `json:"id"`
 	Department string            `json:"department"`
+	Staff      string            `json:"staff"`
 	Question   string            `json:"question"`
 	Email      string            `json:"email"`
 	Name       string            `json:"name"`
@@ -53,6 +54,7 @@ func (q *questionRequest) command(v departmentView) (*desk.AskQuestion, error) {
 	}
 
 	c := &desk.AskQuestion{ID: q.ID, Department: q.Department, Answers: chosenOptions(v.questions, q.Fields)}
+	c.Staff = v.asked(q.Staff).Account
 	var errs [4]error
 	c.Question, errs[0] = longText("question", q.Question)
 	c.Email, errs[1] = shortText("email", q.Email, maxEmailLen)
@@ -154,7 +156,7 @@ func writeQuestionResponse(w http.ResponseWriter, result desk.Result) error {
 
 // newForm returns a department's question form, prefilled from q.
 func (s *Service) newForm(v departmentView, q *questionRequest) ui.AskForm {
-	f := ui.AskForm{Department: v.ID, Question: q.Question, Person: q.Name, Email: q.Email}
+	f := ui.AskForm{Department: v.ID, Staff: v.asked(q.Staff), Question: q.Question, Person: q.Name, Email: q.Email}
 	f.ID, f.Stamp = s.forms.issue("ask " + v.ID)
 	for _, x := range v.shownIn(desk.AskInWidget, q.Fields) {
 		f.Fields = append(f.Fields, ui.AskField{
@@ -192,6 +194,7 @@ func (s *Service) askPage(w http.ResponseWriter, r *http.Request) error {
 	q := &questionRequest{
 		ID:         form.Get("id"),
 		Department: v.ID,
+		Staff:      form.Get(staffParam),
 		Question:   form.Get("question"),
 		Email:      form.Get("email"),
 		Name:       form.Get("name"),
@@ -206,7 +209,7 @@ func (s *Service) askPage(w http.ResponseWriter, r *http.Request) error {
 		}
 	}
 
-	p, err := s.newAskPage(r.Context(), v, locale)
+	p, err := s.newAskPage(r.Context(), v, q, locale)
 	if err != nil {
 		return err
 	}
@@ -240,9 +243,9 @@ func (s *Service) askPage(w http.ResponseWriter, r *http.Request) error {
 
 // newAskPage returns the response page for a question form. The caller adds the form or the
 // confirmation.
-func (s *Service) newAskPage(ctx context.Context, v departmentView, locale string) (ui.AskPage, error) {
+func (s *Service) newAskPage(ctx context.Context, v departmentView, q *questionRequest, locale string) (ui.AskPage, error) {
 	frame, err := s.frame(ctx, v, locale, nil)
-	return ui.AskPage{Frame: frame, Name: v.title(), Department: v.ID}, err
+	return ui.AskPage{Frame: frame, Name: v.title(), Department: v.ID, Staff: v.asked(q.Staff)}, err
 }
 
 // writeAskError redisplays the form with an error message.

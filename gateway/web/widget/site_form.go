@@ -90,6 +90,7 @@ func (s *Service) siteForm(w http.ResponseWriter, r *http.Request) error {
 	q := questionOf(v, form)
 	q.hosted = (hosted || showsResponse(r)) && !r.URL.Query().Has(warnedParam)
 	q.Locale = cmp.Or(q.Locale, s.server.Locale(r))
+	q.Staff = cmp.Or(q.Staff, r.URL.Query().Get(staffParam))
 
 	var result desk.Result
 	if err == nil && form.Get(honeypotField) == "" { // bots get the same confirmation, but no ticket
@@ -109,7 +110,7 @@ func (s *Service) siteForm(w http.ResponseWriter, r *http.Request) error {
 		return s.writeFormSent(w, r, v, q, result)
 	}
 
-	p, err := s.newAskPage(r.Context(), v, s.server.Pages().Locale(q.Locale))
+	p, err := s.newAskPage(r.Context(), v, q, s.server.Pages().Locale(q.Locale))
 	if err != nil {
 		return err
 	}
@@ -162,6 +163,7 @@ func (s *Service) thanksPage(r *http.Request, page string) string {
 func questionOf(v departmentView, form url.Values) *questionRequest {
 	q := &questionRequest{
 		Department: v.ID,
+		Staff:      v.asked(joinValues(form[staffParam])).Account,
 		Question:   form.Get("question"),
 		Email:      form.Get("email"),
 		Name:       form.Get("name"),
@@ -175,6 +177,10 @@ func questionOf(v departmentView, form url.Values) *questionRequest {
 	}
 
 	known := []string{"question", "email", "name", "lang", "subject", "referrer", "thanks", honeypotField, fileField}
+	if q.Staff != "" { // otherwise it may be the library's own field, such as "Are you staff?"
+		known = append(known, staffParam)
+	}
+
 	for input, values := range form {
 		name, prefixed := strings.CutPrefix(input, fieldPrefix)
 		isField := !slices.Contains(known, name) || hasField(v.questions, name)

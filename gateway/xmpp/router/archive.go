@@ -12,9 +12,9 @@ import (
 	"mellium.im/xmpp/stanza"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/console"
 	"refdesk/gateway/format/xmpp"
 	"refdesk/gateway/format/xmpp/element"
+	"refdesk/gateway/stafftext"
 )
 
 // isArchived reports whether e appears in the account's MAM archive as a new message. See
@@ -150,7 +150,7 @@ func (m *member) archivedMessage(r desk.Reader, e desk.Event, chat string) (*ele
 	}
 
 	_, text, err := m.introduction(r, e, "", e.At)
-	return m.r.message(chat, me, eventID(e.Seq), console.DeskPrefix+text), err
+	return m.r.message(chat, me, eventID(e.Seq), stafftext.DeskPrefix+text), err
 }
 
 // archivedChange rebuilds the correction or retraction of a chat message. A client that already has

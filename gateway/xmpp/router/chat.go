@@ -6,9 +6,11 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
+	"refdesk/gateway/stafftext"
 )
 
 // maxIntroMessages is how many messages of a chat its ticket's introduction quotes.
@@ -18,7 +20,7 @@ const maxIntroMessages = 50
 //
 // A file produces two messages: its name and size, for clients that show URLs as text, and the bare
 // URL, for clients that embed the file. A file sent from the "!upload" page came from no client, so
-// all of the sender's clients get a confirmation.
+// all of the sender's clients get a confirmation. So do they for a message that was typed at the bot.
 func (m *member) deliverMessage(ctx context.Context, e desk.Event, to recipients) {
 	if !m.inAudience(e) {
 		return
@@ -42,6 +44,8 @@ func (m *member) deliverMessage(ctx context.Context, e desk.Event, to recipients
 	switch {
 	case l.By == m.account && l.Kind == desk.FileMessage && e.Session == "":
 		m.deliver(to, e, from, id, m.r.markSystem(from, "Sent. "+text))
+	case l.By == m.account && strings.HasPrefix(l.ID, console.SentFromBotPrefix):
+		m.deliver(to, e, from, id, m.r.markSystem(from, "You wrote: "+l.Text))
 	case l.By == m.account && l.Kind == desk.FileMessage:
 		m.sendMessageCarbons(e, from, l.ID, fileURL)
 	case l.By == m.account:
@@ -86,13 +90,13 @@ func (m *member) messageOf(r desk.Reader, e desk.Event) (renderedMessage, error)
 		return renderedMessage{}, err
 	}
 
-	out := renderedMessage{ChatMessage: l, text: console.FormatChatMessage(r, m.account, l), noStore: chat.NoStore}
+	out := renderedMessage{ChatMessage: l, text: stafftext.FormatChatMessage(r, m.account, l), noStore: chat.NoStore}
 	out.named = out.text
 	if l.From == desk.FromPatron && !l.Removed() {
-		out.named = console.WithPatronName(chat, out.text)
+		out.named = stafftext.WithPatronName(chat, out.text)
 	}
 
-	out.warning = console.DangerWarning(r, l)
+	out.warning = stafftext.DangerWarning(r, l)
 	if l.From == desk.FromPatron && len(desk.EmailsIn(l.Text)) > 0 {
 		out.emailOffer = console.TypedEmailHint(r, chat)
 	}
@@ -120,8 +124,8 @@ func (m *member) chatClaimed(ctx context.Context, e desk.Event, to recipients) {
 		m.announce(ctx, e, to)
 	}
 
-	name, _ := get(ctx, m, func(r desk.Reader) string { return console.PublicNames(r)(e.Staff) })
-	m.correctRing(e.Chat, console.RingClaimedText(e.Chat, cmp.Or(name, e.Staff)))
+	name, _ := get(ctx, m, func(r desk.Reader) string { return stafftext.PublicNames(r)(e.Staff) })
+	m.correctRing(e.Chat, stafftext.RingClaimedText(e.Chat, cmp.Or(name, e.Staff)))
 }
 
 // introduceChat sends the chat's introduction (patron, question and recent messages) from the
@@ -140,7 +144,7 @@ func (m *member) introduceChat(ctx context.Context, e desk.Event, to recipients)
 		}
 
 		to.noStore = chat.NoStore
-		if left := console.PatronLeftText(r, chat); left != "" {
+		if left := stafftext.PatronLeftText(r, chat); left != "" {
 			text += "\n" + left
 		}
 		if offer := console.TypedEmailHint(r, chat); offer != "" {
@@ -163,7 +167,7 @@ func (m *member) introduceChat(ctx context.Context, e desk.Event, to recipients)
 	m.refreshChat(ctx, e.Chat) // the roster push must precede the first message
 	to.slot = slot
 	from := m.chatAddress(ctx, e.Chat, e.Seq)
-	text = console.DeskPrefix + text
+	text = stafftext.DeskPrefix + text
 	m.deliverSplit(to, e, from, id, text, m.splitIntroduction(ctx, from, id, text))
 	for _, c := range to.clients {
 		c.skipHistoryOffer(e.Chat)
@@ -175,7 +179,7 @@ func (m *member) introduceChat(ctx context.Context, e desk.Event, to recipients)
 }
 
 // introduction returns a chat's introduction as of event e. Later messages are left out because
-// they arrive as their own events. hint is as for console.Intro.
+// they arrive as their own events. hint is as for stafftext.Intro.
 func (m *member) introduction(r desk.Reader, e desk.Event, hint string, now desk.Time) (*desk.Chat, string, error) {
 	chat, err := r.Chat(e.Chat)
 	if err != nil {
@@ -188,8 +192,8 @@ func (m *member) introduction(r desk.Reader, e desk.Event, hint string, now desk
 	}
 
 	messages = slices.DeleteFunc(messages, func(m *desk.ChatMessage) bool { return m.Seq > e.Seq })
-	text := console.Intro(r, m.account, chat, hint, m.r.withFiles(r, messages), now)
-	if notice := console.AddressNotice(r, chat); notice != "" {
+	text := stafftext.Intro(r, m.r.console.Site(), m.account, chat, hint, m.r.withFiles(r, messages), now)
+	if notice := stafftext.AddressNotice(r, chat); notice != "" {
 		text += "\n" + notice
 	}
 

@@ -265,5 +265,5 @@ func TestDangerWarningInClaimedChat(t *testing.T) {
 	h.say(p, 1, "I want to kill myself")
 	ana.receive(c1, "May be in danger")
 	ana.write(c1, "!")
-	ana.receive(c1, "!urgent –")
+	ana.receive(c1, "Call for urgent help")
 }

@@ -81,7 +81,7 @@ func (q request) submitCommand(ctx context.Context, f commandSession) {
 	a, _, ok := q.runConsole(ctx, q.iq, f.place, q.num, func(in console.Input) (console.Response, error) {
 		a, err := q.r.console.Submit(ctx, in, f.name, values)
 		if desk.IsNotFound(err) {
-			return console.Response{Text: "Not done: that command isn't available here right now."}, nil
+			return console.Response{Outcome: console.OutcomeRefused, Text: "Not done: that command isn't available here right now."}, nil
 		}
 		return a, err
 	})

@@ -8,9 +8,9 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/console"
 	"refdesk/gateway/format/xmpp"
 	"refdesk/gateway/format/xmpp/element"
+	"refdesk/gateway/stafftext"
 )
 
 // Roster groups. Clients sort them by name, so the numbers put ringing chats at the top.
@@ -107,7 +107,7 @@ func chatName(r desk.Reader, chat *desk.Chat, account string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return console.RosterName(chat, d, account, console.PublicNames(r)), nil
+	return stafftext.RosterName(chat, d, account, stafftext.PublicNames(r)), nil
 }
 
 // isParticipant reports whether an account owns, has joined or is watching a chat.

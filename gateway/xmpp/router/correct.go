@@ -11,6 +11,7 @@ import (
 	"refdesk/gateway/console"
 	"refdesk/gateway/format/xmpp"
 	"refdesk/gateway/format/xmpp/element"
+	"refdesk/gateway/stafftext"
 )
 
 // unsupportedChange returns the reason for rejecting a reaction (XEP-0444), a body that is only
@@ -21,7 +22,7 @@ func unsupportedChange(el *element.Element) string {
 		return "a message to the bot can't be corrected or retracted. Any note that it saved stays"
 	}
 	if el.Child(xmpp.NSReactions, "reactions") != nil {
-		return "reactions are not supported"
+		return "reactions only work on rings, where a thumbs-up claims the chat"
 	}
 	if xmpp.IsOnlyFallback(el) {
 		return "the desk doesn't support this kind of message, so it wasn't sent"
@@ -66,7 +67,7 @@ func (c *client) changeMessage(ctx context.Context, el *element.Element, at xmpp
 			return c.r.console.Retract(ctx, in, id, privatePrefix+id)
 		}
 		in.Body, in.Reply = xmpp.ReplyBody(el)
-		in.ReplyTo = c.replyTarget(el)
+		in.ReplyTo = c.replyTarget(el, at)
 		return c.r.console.Correct(ctx, in, id, privatePrefix+id)
 	})
 	if !ok {
@@ -135,7 +136,7 @@ func (m *member) correctIntroductions(ctx context.Context, e desk.Event, to reci
 			return text, err
 		})
 		if ok {
-			m.replaceIntroduction(ctx, to, e, m.chatAddress(ctx, e.Chat, intro.Seq), eventID(intro.Seq), console.DeskPrefix+text)
+			m.replaceIntroduction(ctx, to, e, m.chatAddress(ctx, e.Chat, intro.Seq), eventID(intro.Seq), stafftext.DeskPrefix+text)
 		}
 	}
 }

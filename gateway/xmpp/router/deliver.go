@@ -10,9 +10,9 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/console"
 	"refdesk/gateway/format/xmpp"
 	"refdesk/gateway/format/xmpp/element"
+	"refdesk/gateway/stafftext"
 )
 
 // recipients selects which of a member's clients receive an event, and how.
@@ -105,11 +105,11 @@ func ephemeral(msg *element.Element) *element.Element {
 	return msg.Add(xmpp.Hint("no-store"), xmpp.Hint("no-permanent-store"))
 }
 
-// markSystem prefixes a system message with console.DeskPrefix if the patron's messages come from the
+// markSystem prefixes a system message with stafftext.DeskPrefix if the patron's messages come from the
 // same JID.
 func (r *Router) markSystem(from, text string) string {
 	if text != "" && r.domains.IsConversation(from) {
-		return console.DeskPrefix + text
+		return stafftext.DeskPrefix + text
 	}
 	return text
 }
@@ -126,12 +126,12 @@ func newStanzaID() string { return strings.ToLower(rand.Text()[:12]) }
 // from the bot.
 func (m *member) announce(ctx context.Context, e desk.Event, to recipients) {
 	// Record the loss before rendering the text, so that any advice in it can be corrected later.
-	if console.ReleasedWhileOffline(m.account, e) {
+	if stafftext.ReleasedWhileOffline(m.account, e) {
 		m.noteLost(ctx, e)
 	}
 
 	text, from := m.eventText(ctx, e)
-	if console.ReleasedWhileOffline(m.account, e) || (to.delayed && takesOver(e, m.account)) {
+	if stafftext.ReleasedWhileOffline(m.account, e) || (to.delayed && stafftext.DeliveryOf(m.account, e).Lost) {
 		from = m.chatAddress(ctx, e.Chat, e.Seq) // the former owner still has that window open
 	}
 
@@ -150,12 +150,7 @@ func (m *member) announce(ctx context.Context, e desk.Event, to recipients) {
 	}
 }
 
-// takesOver reports whether e is a colleague taking over one of the account's chats.
-func takesOver(e desk.Event, account string) bool {
-	return e.Kind == desk.ChatClaimed && e.To == account && e.Staff != account
-}
-
-// eventText returns the console's text for e, if any, and the JID to send it from: the chat's or
+// eventText returns the text of e's notice, if any, and the JID to send it from: the chat's or
 // ticket's if the account takes part in it, otherwise the bot's.
 func (m *member) eventText(ctx context.Context, e desk.Event) (text, from string) {
 	from = m.r.domains.Bot()
@@ -181,15 +176,17 @@ func (m *member) eventText(ctx context.Context, e desk.Event) (text, from string
 			}
 
 			// These events also go to staff who may not read the chat.
-			chatOptional := e.Ticket != 0 || e.Kind == desk.UrgencyChanged ||
-				console.ReleasedWhileOffline(m.account, e) || takesOver(e, m.account)
+			chatOptional := e.Ticket != 0 || e.Kind == desk.UrgencyChanged || stafftext.DeliveryOf(m.account, e).Lost
 			if err != nil && (!chatOptional || !desk.IsNotFound(err)) {
 				return "", err
 			}
 		}
 
-		text, _ := console.EventForXMPP(r, m.account, e)
-		return text, nil
+		n := stafftext.EventForXMPP(r, m.account, e)
+		if n.NeedsPage {
+			return m.r.console.Site().Append(n.Text, n.Page), nil
+		}
+		return n.Text, nil
 	})
 
 	return text, from

@@ -12,6 +12,7 @@ import (
 	"refdesk/gateway/console"
 	"refdesk/gateway/format/xmpp"
 	"refdesk/gateway/format/xmpp/element"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/xmpp/c2s"
 )
 
@@ -27,6 +28,9 @@ func (r *Router) DeviceOnline(s c2s.Stream, address string, rings bool) {
 	if c == nil {
 		return
 	}
+
+	_, device, _ := strings.Cut(address, "/")
+	r.console.DeviceReconnected(c.actor, device)
 
 	c.m.post(func(work context.Context) {
 		if c.shared != nil {
@@ -97,7 +101,7 @@ func (m *member) linkRestored(ctx context.Context, e desk.Event, to recipients) 
 		return
 	}
 
-	text, _ := read(ctx, m, func(r desk.Reader) (string, error) { return console.ReconnectText(r, m.account, e) })
+	text, _ := read(ctx, m, func(r desk.Reader) (string, error) { return stafftext.ReconnectText(r, m.account, e) })
 	if text != "" {
 		from := m.chatAddress(ctx, e.Chat, e.Seq)
 		m.deliver(to, e, from, eventID(e.Seq), m.r.markSystem(from, text))

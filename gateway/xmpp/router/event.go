@@ -9,8 +9,8 @@ import (
 	"mellium.im/xmpp/stream"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/console"
 	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/stafftext"
 )
 
 // HandleEvents implements dispatch.Subscriber. It ignores SessionOpened, because colleagues only
@@ -76,7 +76,7 @@ func (m *member) handle(ctx context.Context, e desk.Event) {
 	case desk.SlotModeChanged:
 		m.slotModeChanged(ctx, e)
 	case desk.ChatMissed, desk.ChatClosed: // an abandoned chat ends as closed if it was answered earlier
-		m.correctRing(e.Chat, console.RingMissedText(e.Chat))
+		m.correctRing(e.Chat, stafftext.RingMissedText(e.Chat))
 		m.correctLost(ctx, e)
 		m.announce(ctx, e, m.live())
 	case desk.StaffJoined:

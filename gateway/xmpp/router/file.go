@@ -13,9 +13,9 @@ import (
 	"mellium.im/xmpp/upload"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/console"
 	"refdesk/gateway/format/xmpp"
 	"refdesk/gateway/format/xmpp/element"
+	"refdesk/gateway/stafftext"
 )
 
 // fileURL returns the URL of a file, or "".
@@ -34,7 +34,7 @@ func (r *Router) withFiles(rd desk.Reader, messages []*desk.ChatMessage) []*desk
 		}
 
 		message := *m
-		message.Text = console.ChatMessageText(rd, m)
+		message.Text = stafftext.ChatMessageText(rd, m)
 		if f, err := rd.ChatMessageFile(m.Chat, m.Number); err == nil {
 			message.Text = strings.TrimSpace(message.Text + " " + r.fileURL(f))
 		}

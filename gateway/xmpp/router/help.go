@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/console"
+	"refdesk/gateway/stafftext"
 )
 
 // urgencyChanged rings for a call for help, bypassing the ring rate limit. When the call is
@@ -23,7 +23,7 @@ func (m *member) urgencyChanged(ctx context.Context, e desk.Event) {
 
 		for _, c := range m.reachable() {
 			if text != "" {
-				c.ring(c.s.Bare(), e.Chat, "ring-"+eventID(e.Seq), text)
+				c.ring(c.s.Bare(), e.Chat, callPrefix+eventID(e.Seq), text)
 			}
 		}
 		return
@@ -45,7 +45,7 @@ func (m *member) ringHelpCalls(ctx context.Context, c *client) {
 	m.view(ctx, func(r desk.Reader) error {
 		open, err := r.HelpCalls(m.r.now())
 		for _, x := range open {
-			c.ring(c.s.Bare(), x.Chat, "ring-"+newStanzaID(), console.HelpCallWithCommand(r, x))
+			c.ring(c.s.Bare(), x.Chat, callPrefix+newStanzaID(), stafftext.HelpCallWithCommand(r, x))
 		}
 		return err
 	})

@@ -15,6 +15,7 @@ import (
 	"refdesk/gateway/console"
 	"refdesk/gateway/format/xmpp"
 	"refdesk/gateway/format/xmpp/element"
+	"refdesk/gateway/stafftext"
 )
 
 // handleMessage handles a message from a client.
@@ -65,12 +66,17 @@ func (c *client) messageToDesk(ctx context.Context, el *element.Element, at xmpp
 		return
 	}
 
+	if c.handleReaction(ctx, el, at, from, num) {
+		return
+	}
+
 	if why := unsupportedChange(el); why != "" {
 		c.fail(el, stanza.FeatureNotImplemented, why)
 		text := "Not changed: " + why + "."
-		if at.Kind == xmpp.BotEntity { // such as a reaction to a ring
+		if at.Kind == xmpp.BotEntity {
 			var steps []console.NextStep
 			if _, kind := xmpp.ChangedMessage(el); kind != "" {
+				c.r.console.EndProposal(console.Input{Actor: c.actor, Device: c.s.Resource()}) // it may quote the old text
 				steps = append(steps, console.NextStep{Label: "Remove a note", Command: "!redact NUMBER"})
 			}
 			if a, err := c.r.console.AnswerUnsupported(ctx, c.actor, text, steps...); err == nil {
@@ -82,7 +88,8 @@ func (c *client) messageToDesk(ctx context.Context, el *element.Element, at xmpp
 	}
 
 	body, reply := xmpp.ReplyBody(el)
-	body = withOOBURL(el, body)
+	replyTo := c.replyTarget(el, at)
+	body = withOOBURL(el, withoutRingQuotation(body, replyTo))
 	if body == "" {
 		c.staffTyping(ctx, at, el)
 		return
@@ -103,7 +110,7 @@ func (c *client) messageToDesk(ctx context.Context, el *element.Element, at xmpp
 		in.Resend = resendID(el, from, body)
 		in.Body = body
 		in.Reply = reply
-		in.ReplyTo = c.replyTarget(el)
+		in.ReplyTo = replyTo
 		in.Pasted = pasted
 		c.useCommandKey(&in, el, from)
 		return c.r.console.Handle(ctx, in)
@@ -127,7 +134,7 @@ func (c *client) answerMessage(el *element.Element, from string, a console.Respo
 	if a.Refused != nil && a.Command == "" {
 		c.fail(el, errorCondition(a.Refused), a.ForXMPP())
 	}
-	if a.Command == console.HistoryCommand {
+	if a.Command == stafftext.HistoryCommand {
 		c.sendDeviceNotice(from, a.ForXMPP())
 	} else {
 		c.replyOnSlot(from, a.ForXMPP(), guard)
@@ -147,6 +154,7 @@ func (c *client) runConsole(
 		Actor:        c.actor,
 		Key:          c.key(num),
 		Conversation: conversation,
+		Device:       c.s.Resource(),
 		ID:           messageID(el),
 		Got:          c.delivered.get,
 		Typing:       c.r.typing.active,
@@ -165,11 +173,19 @@ func (c *client) runConsole(
 		c.endDrafting(ctx, el, conversation.Ticket, a)
 		c.sendNotice(c.r.domains.Bot(), a.BotWarning)
 	}
-	if ok && a.Open != 0 {
-		if err := c.r.console.RecordRead(ctx, c.actor, desk.AuditTicket, a.Open); err != nil {
+	if shown := cmp.Or(a.Open, a.Listed); ok && shown != 0 {
+		if err := c.r.console.RecordRead(ctx, c.actor, desk.AuditTicket, shown); err != nil {
 			c.r.log.WarnContext(ctx, "failed to write audit log entry", "staff", c.m.account, "err", err)
 		}
+	}
+	if ok && a.Open != 0 {
 		c.m.await(ctx, func(work context.Context) { c.m.openTicket(work, c, a.Open) })
+	}
+	if ok && a.Listed != 0 {
+		c.m.await(ctx, func(work context.Context) {
+			c.m.listTicket(work, a.Listed)
+			c.m.refreshTicket(work, a.Listed)
+		})
 	}
 
 	return a, notified, ok

@@ -7,17 +7,18 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/notify/notice"
+	"refdesk/gateway/stafftext"
 )
 
 // trackOffer tells the account when a chat that was offered to it ends or moves on before it answers.
 func (m *member) trackOffer(ctx context.Context, e desk.Event) {
-	switch e.Kind {
-	case desk.ChatClaimed, desk.TransferDeclined, desk.TransferLapsed:
+	switch stafftext.DeliveryOf(m.account, e).Offer {
+	case stafftext.OfferMade:
+		m.offers[e.Chat] = true
+	case stafftext.OfferSettled:
 		delete(m.offers, e.Chat)
-	case desk.TransferOffered, desk.ChatClosed, desk.ChatMissed, desk.ChatReleased, desk.ChatTransferred:
-		if e.Kind == desk.TransferOffered && e.To == m.account {
-			m.offers[e.Chat] = true
-		} else if m.offers[e.Chat] {
+	case stafftext.OfferMoot:
+		if m.offers[e.Chat] {
 			delete(m.offers, e.Chat)
 			m.withdrawOffer(ctx, e.Chat)
 		}

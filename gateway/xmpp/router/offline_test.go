@@ -12,8 +12,8 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lib/testenv"
-	"refdesk/gateway/console"
 	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
@@ -460,7 +460,7 @@ func TestLostChatNotice(t *testing.T) {
 					got = append(got, el.Attr("from")+": "+body)
 				}
 
-				if diff := cmp.Diff([]string{window + ": " + console.DeskPrefix + c.want}, got); diff != "" {
+				if diff := cmp.Diff([]string{window + ": " + stafftext.DeskPrefix + c.want}, got); diff != "" {
 					t.Errorf("(-want +got):\n%s", diff)
 				}
 			})

@@ -12,6 +12,7 @@ import (
 	"refdesk/gateway/console"
 	"refdesk/gateway/format/xmpp"
 	"refdesk/gateway/format/xmpp/element"
+	"refdesk/gateway/stafftext"
 )
 
 // getPrivate returns an element from private XML storage, or an empty one if none is stored
@@ -133,7 +134,7 @@ func (q request) patronName(r desk.Reader) (string, error) {
 		if err != nil {
 			return "", err
 		}
-		return console.TicketName(ticket), nil
+		return stafftext.TicketName(ticket), nil
 	}
 
 	if q.target.Chat == 0 {

@@ -16,7 +16,7 @@ import (
 const notePrefix = "note-"
 
 // replyTarget identifies the message that el replies to (XEP-0461).
-func (c *client) replyTarget(el *element.Element) console.ReplyTarget {
+func (c *client) replyTarget(el *element.Element, at xmpp.Target) console.ReplyTarget {
 	reply := el.Child(xmpp.NSReply, "reply")
 	if reply == nil {
 		return console.ReplyTarget{}
@@ -28,12 +28,16 @@ func (c *client) replyTarget(el *element.Element) console.ReplyTarget {
 		seq = eventSeq(id)
 	}
 
-	return console.ReplyTarget{
+	target := console.ReplyTarget{
 		Seq:      seq,
 		IDs:      []string{id, privatePrefix + id},
 		Note:     strings.HasPrefix(id, notePrefix),
 		FullBody: xmpp.Body(el),
 	}
+	if at.Kind == xmpp.BotEntity {
+		target.Ring = rungChat(id)
+	}
+	return target
 }
 
 // eventSeq is the inverse of eventID. It accepts derived IDs too: for a correction ("e9-e7"), a

@@ -3,11 +3,13 @@
 package router
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
 	"sync"
 	"time"
+	"uuid"
 
 	"mellium.im/xmpp/jid"
 	"mellium.im/xmpp/stream"
@@ -19,11 +21,11 @@ import (
 	"refdesk/gateway/xmpp/c2s"
 )
 
-// After a lost connection, Pidgin resends its unacknowledged messages in a new session. The desk
+// After a lost connection, clients such as Pidgin resend their unacknowledged messages in a new session. The desk
 // deduplicates text once the old session has ended (desk.PostChatMessage.Resend). A command with a unique ID gets
 // an idempotency key that is the same in every session, so it runs once on any node and link.
 //
-// Other clients' commands are deduplicated in memory, which also lets a repeat get the original answer.
+// Commands with other IDs are deduplicated in memory, which also lets a repeat get the original answer.
 // That is not possible on the component link, where a lost connection looks like a sign-off, after which
 // scripts reuse IDs.
 
@@ -45,7 +47,13 @@ const (
 // after a sign-off, which a stalled connection may deliver along with the unacknowledged messages.
 const purpleIDPrefix = "purple"
 
-func hasUniqueID(el *element.Element) bool { return strings.HasPrefix(el.Attr("id"), purpleIDPrefix) }
+// hasUniqueID reports whether a message's ID, the one that resendID uses, is never given to another: it is
+// libpurple's or a UUID.
+func hasUniqueID(el *element.Element) bool {
+	id := cmp.Or(xmpp.OriginID(el), el.Attr("id"))
+	parsed, err := uuid.Parse(id)
+	return strings.HasPrefix(id, purpleIDPrefix) || (err == nil && parsed != uuid.Nil())
+}
 
 // commandKey returns the idempotency key of a command with a unique ID. ok is false for any other message.
 // Those keep the key of their stanza, which stream resumption counts.

@@ -163,8 +163,16 @@ func TestPidginResendsAfterSignOff(t *testing.T) {
 	}
 }
 
+// runsByID is how often a command runs if another session repeats it, by its stanza ID.
+var runsByID = map[string]int{
+	"script1":                              2,
+	"00000000-0000-0000-0000-000000000000": 2,
+	"purple5c1e07a2":                       1,
+	"7d0f6c1e-52b4-4c5a-9a0e-3f1b8d2c6e47": 1,
+}
+
 func TestCommandWithoutStreamManagement(t *testing.T) {
-	for id, want := range map[string]int{"script1": 2, "purple5c1e07a2": 1} {
+	for id, want := range runsByID {
 		t.Run(id, func(t *testing.T) {
 			h := newTestDesk(t, 1)
 			h.startDraft()
@@ -294,7 +302,7 @@ func TestUnknownColleagueIsExplained(t *testing.T) {
 
 // Another node stands for any that lacks the first one's memory, as after a restart.
 func TestCommandResentToAnotherNode(t *testing.T) {
-	for id, want := range map[string]int{"script1": 2, "purple5c1e07a2": 1} {
+	for id, want := range runsByID {
 		t.Run(id, func(t *testing.T) {
 			h := newTestDesk(t, 2)
 			h.startDraft()

@@ -7,13 +7,11 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/console"
 	"refdesk/gateway/format/xmpp"
-	"refdesk/gateway/ops/danger"
+	"refdesk/gateway/stafftext"
 )
 
 const (
@@ -24,42 +22,37 @@ const (
 // ringFor rings clients for a waiting chat.
 func (m *member) ringFor(ctx context.Context, e desk.Event, to []*client) {
 	if m.inAudience(e) {
-		text, _ := read(ctx, m, func(r desk.Reader) (string, error) { return m.ringText(r, e.Chat) })
-		m.ring(to, e.Chat, "ring-"+eventID(e.Seq), text)
+		ring, _ := read(ctx, m, func(r desk.Reader) (*stafftext.Ring, error) { return m.readRing(r, e.Chat) })
+		m.ring(to, e.Chat, ringID(e.Chat, eventID(e.Seq)), ring)
 	}
 }
 
-// ringText returns the text of a chat's ring, or "" if the chat is no longer waiting.
-func (m *member) ringText(r desk.Reader, number uint64) (string, error) {
+// readRing returns a chat's ring, or nil if the chat is no longer waiting.
+func (m *member) readRing(r desk.Reader, number uint64) (*stafftext.Ring, error) {
 	chat, err := r.Chat(number)
 	if err != nil || chat.State != desk.Waiting {
-		return "", err
+		return nil, err
 	}
 
-	ring, err := console.ReadRing(r, m.account, chat, m.r.now())
+	ring, err := stafftext.ReadRing(r, m.account, chat, m.r.now())
 	if err != nil {
-		return "", err
+		return nil, err
 	}
-
-	text := ring.ForXMPP()
-	if danger.FlagsChat(r, chat) {
-		text = danger.Prefix + text
-	}
-	return text, nil
+	return &ring, nil
 }
 
 // ring sends a ring to the clients, subject to the rate limit. Rings are not stored for offline
 // delivery.
-func (m *member) ring(to []*client, chat uint64, id, text string) {
+func (m *member) ring(to []*client, chat uint64, id string, ring *stafftext.Ring) {
 	to = slices.DeleteFunc(slices.Clone(to), func(c *client) bool { return c.pendingRings.has(chat, m.r.cfg.Now()) })
-	if text == "" || len(to) == 0 {
+	if ring == nil || len(to) == 0 {
 		return
 	}
 
 	now := m.r.now()
 	m.recentRings = slices.DeleteFunc(m.recentRings, func(t desk.Time) bool { return now.Sub(t) > ringWindow })
 	limit := m.r.cfg.Rings
-	if strings.HasPrefix(text, danger.Prefix) {
+	if ring.Danger {
 		limit *= 2 // a reserve that ordinary rings cannot use up
 	}
 	if len(m.recentRings) >= limit {
@@ -72,7 +65,7 @@ func (m *member) ring(to []*client, chat uint64, id, text string) {
 		if c.confirmsRings() {
 			c.pendingRings.add(chat)
 		}
-		c.ring(c.s.Bare(), chat, id, text)
+		c.ring(c.s.Bare(), chat, id, ring.ForXMPP())
 	}
 }
 
@@ -103,12 +96,12 @@ func (m *member) summariseRings(to []*client, now desk.Time) {
 // already available; otherwise the new presence makes the desk ring. If device is set, only that
 // full JID is rung.
 func (m *member) ringWaiting(ctx context.Context, c *client, device string) {
-	texts, _ := read(ctx, m, func(r desk.Reader) (map[uint64]string, error) {
+	rings, _ := read(ctx, m, func(r desk.Reader) (map[uint64]*stafftext.Ring, error) {
 		if r.Availability(m.account, m.r.now()) == desk.Unavailable {
 			return nil, nil
 		}
 
-		texts := map[uint64]string{}
+		rings := map[uint64]*stafftext.Ring{}
 		for _, chat := range r.Chats(desk.ChatFilter{State: desk.Waiting}) {
 			available, _, err := r.AvailableStaff(chat.Department, m.r.now())
 			if err != nil {
@@ -116,21 +109,21 @@ func (m *member) ringWaiting(ctx context.Context, c *client, device string) {
 			}
 
 			if len(chat.Attached) > 0 && (slices.Contains(available, m.account) || r.IsWakingDeviceFor(chat.Number)) {
-				texts[chat.Number], err = m.ringText(r, chat.Number)
+				rings[chat.Number], err = m.readRing(r, chat.Number)
 				if err != nil {
 					return nil, err
 				}
 			}
 		}
 
-		return texts, nil
+		return rings, nil
 	})
-	for _, chat := range slices.Sorted(maps.Keys(texts)) {
-		if device != "" && texts[chat] != "" {
-			c.ring(device, chat, "ring-"+newStanzaID(), texts[chat])
+	for _, chat := range slices.Sorted(maps.Keys(rings)) {
+		if device != "" && rings[chat] != nil {
+			c.ring(device, chat, ringID(chat, newStanzaID()), rings[chat].ForXMPP())
 			continue
 		}
-		m.ring([]*client{c}, chat, "ring-"+newStanzaID(), texts[chat])
+		m.ring([]*client{c}, chat, ringID(chat, newStanzaID()), rings[chat])
 	}
 }
 

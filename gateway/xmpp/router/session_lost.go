@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/console"
+	"refdesk/gateway/stafftext"
 )
 
 // When a session cannot be resumed, most clients discard the stanzas that it did not acknowledge,
@@ -174,7 +174,7 @@ func (m *member) reportLoss(ctx context.Context, c *client, chats []chatProgress
 
 	for _, p := range chats {
 		e := desk.Event{Chat: p.chat.Number, MessageNumber: p.line}
-		text, _ := read(ctx, m, func(r desk.Reader) (string, error) { return console.ReconnectText(r, m.account, e) })
+		text, _ := read(ctx, m, func(r desk.Reader) (string, error) { return stafftext.ReconnectText(r, m.account, e) })
 		if text != "" {
 			c.send(ephemeral(m.r.notice(m.chatAddress(ctx, e.Chat, 0), c.s.JID(), text)))
 		}

@@ -186,7 +186,7 @@ func TestPatronIsNamedAfterDeskMessage(t *testing.T) {
 	say("first")
 	say("second")
 	ana.write(c1, "!help")
-	ana.receive(c1, "Commands start")
+	ana.receive(c1, "Type to write to the patron")
 	say("third")
 	ana.write(c1, "!help")
 	ana.write(c1, "Yes.")

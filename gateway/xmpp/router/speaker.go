@@ -6,9 +6,9 @@ import (
 	"strings"
 	"sync"
 
-	"refdesk/gateway/console"
 	"refdesk/gateway/format/xmpp"
 	"refdesk/gateway/format/xmpp/element"
+	"refdesk/gateway/stafftext"
 )
 
 // maxSpeakers limits the conversations that a speakerTracker remembers.
@@ -24,7 +24,7 @@ type speakerTracker struct {
 
 // observe records the speaker of a stanza that is sent to the client.
 func (t *speakerTracker) observe(el *element.Element) {
-	if el.Local != "message" || !strings.HasPrefix(xmpp.Body(el), console.DeskPrefix) {
+	if el.Local != "message" || !strings.HasPrefix(xmpp.Body(el), stafftext.DeskPrefix) {
 		return
 	}
 

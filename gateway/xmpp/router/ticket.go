@@ -7,7 +7,9 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/console"
+	"refdesk/gateway/ops/chatstate"
+	"refdesk/gateway/ops/ticketops"
+	"refdesk/gateway/stafftext"
 )
 
 // Limits for tickets as contacts.
@@ -41,7 +43,7 @@ func (m *member) listedTickets(r desk.Reader) ([]*desk.Ticket, error) {
 func (m *member) ticketContact(ticket *desk.Ticket) contact {
 	return contact{
 		jid:          m.r.domains.TicketAddress(ticket.Number),
-		name:         console.TicketName(ticket),
+		name:         stafftext.TicketName(ticket),
 		subscription: conversationSubscription,
 		groups:       []string{groupTickets},
 	}
@@ -79,6 +81,12 @@ func (m *member) refreshTicket(ctx context.Context, number uint64) {
 
 // openTicket adds a ticket to the roster and introduces it to the requesting client.
 func (m *member) openTicket(ctx context.Context, c *client, number uint64) {
+	m.listTicket(ctx, number)
+	m.introduceTicket(ctx, desk.Event{Ticket: number}, recipients{clients: []*client{c}}, "")
+}
+
+// listTicket makes a ticket one of the listedTickets, whose new entries are delivered. The caller must refresh it.
+func (m *member) listTicket(ctx context.Context, number uint64) {
 	if len(m.tickets) >= maxOpenedTickets {
 		for n := range m.tickets { // evict an arbitrary one; it can be opened again
 			delete(m.tickets, n)
@@ -88,7 +96,6 @@ func (m *member) openTicket(ctx context.Context, c *client, number uint64) {
 	}
 
 	m.tickets[number] = true
-	m.introduceTicket(ctx, desk.Event{Ticket: number}, recipients{clients: []*client{c}}, "")
 }
 
 // setTicketItem handles a client's edit of a ticket's roster item. Tickets not assigned to the
@@ -122,7 +129,7 @@ func (m *member) introduceTicket(ctx context.Context, e desk.Event, to recipient
 		view := m.r.console.ReadTicketView(r, m.account, ticket)
 		view.Entries = newest.Rows
 		view.Chat = m.r.transcriptMessages(transcript)
-		return console.TicketIntro(view, console.PublicNames(r)), nil
+		return stafftext.TicketIntro(view, stafftext.PublicNames(r)), nil
 	})
 	if text == "" {
 		return
@@ -138,7 +145,7 @@ func (m *member) introduceTicket(ctx context.Context, e desk.Event, to recipient
 		text = heading + "\n" + text
 	}
 
-	text = console.DeskPrefix + text
+	text = stafftext.DeskPrefix + text
 	m.deliverSplit(to, e, from, id, text, m.r.splitText(from, text, 0))
 }
 
@@ -162,10 +169,15 @@ func (m *member) deliverEntry(ctx context.Context, e desk.Event, to recipients) 
 		own = ticket.Assignee == m.account
 		number = ticket.Number
 		listed = own || m.tickets[number]
-		if !listed {
+		if !listed || m.knowsQuestion(r, ticket, x) {
 			return "", nil
 		}
-		return console.EntryText(r, m.account, x), nil
+
+		text := stafftext.EntryText(r, m.account, x)
+		if text != "" && ticketops.UsableInReply(ticket, x) {
+			text += "\n" + stafftext.UseAnswerStep.String()
+		}
+		return m.r.console.Site().WithEntryLink(text, r, number, x), nil
 	})
 	if listed && text != "" && e.Staff != m.account && e.N == 0 {
 		from := m.r.domains.TicketAddress(number)
@@ -179,10 +191,21 @@ func (m *member) deliverEntry(ctx context.Context, e desk.Event, to recipients) 
 	}
 }
 
+// knowsQuestion reports whether e only repeats a chat that the account took part in, and has made into ticket.
+// Delivering it would open a window with nothing new to read.
+func (m *member) knowsQuestion(r desk.Reader, ticket *desk.Ticket, e *desk.TicketEntry) bool {
+	if ticket.By != m.account || !e.IsQuestionOf(ticket.Chat) {
+		return false
+	}
+
+	chat, err := r.Chat(ticket.Chat)
+	return err == nil && (chat.Owner == m.account || chatstate.HasJoined(chat, m.account))
+}
+
 // ticketAssigned announces an assignment and introduces the ticket to its new assignee.
 func (m *member) ticketAssigned(ctx context.Context, e desk.Event, to recipients) {
 	m.refreshTicket(ctx, e.Ticket)
-	if console.IntroducesTicket(m.account, e) {
+	if stafftext.IntroducesTicket(m.account, e) {
 		m.introduceAssigned(ctx, e, to)
 	} else {
 		m.announce(ctx, e, to)
@@ -206,7 +229,7 @@ func (m *member) introduceAssigned(ctx context.Context, e desk.Event, to recipie
 // batch introduces to the account. Delivering both would show the question twice.
 func (m *member) quotedByIntroduction(e desk.Event, batch []desk.Event) bool {
 	return e.Kind == desk.EntryAdded && e.Entry == 1 && slices.ContainsFunc(batch, func(other desk.Event) bool {
-		return other.Ticket == e.Ticket && console.IntroducesTicket(m.account, other)
+		return other.Ticket == e.Ticket && stafftext.IntroducesTicket(m.account, other)
 	})
 }
 

@@ -12,12 +12,12 @@ import (
 
 func TestSendIsHeldOnlyForWhatArrivedSinceTheReplyBegan(t *testing.T) {
 	for script, wantHeld := range map[string]bool{
-		"typing; !forward it@example.org Is it you?; mail; typing; Yes.": false,
-		"typing; !who; mail; typing; Yes.":                               false,
-		"typing; !note Hm; mail; Yes.":                                   false,
-		"typing; !frobnicate; mail; typing; Yes.":                        false,
-		"typing; edit; mail; typing; Yes.":                               false,
-		"typing; elsewhere; typing; !who; mail; Yes.":                    false,
+		"typing; !forward it@example.org Is it you?; !ok; mail; typing; Yes.": false,
+		"typing; !who; mail; typing; Yes.":                                    false,
+		"typing; !note Hm; mail; Yes.":                                        false,
+		"typing; !frobnicate; mail; typing; Yes.":                             false,
+		"typing; edit; mail; typing; Yes.":                                    false,
+		"typing; elsewhere; typing; !who; mail; Yes.":                         false,
 
 		"typing; !who; typing; mail; Yes.":      true,
 		"typing; Yes.; typing; !who; mail":      true,

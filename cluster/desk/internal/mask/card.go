@@ -3,11 +3,12 @@
 package mask
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // Cards masks the numbers that findCards finds, unless they are labelled as a catalogue ID or library
@@ -29,7 +30,7 @@ func CardsInField(label, text string) (string, bool) {
 // cardGroupings lists the lengths of the digit groups in which card numbers are written, longest first.
 var cardGroupings = [][]int{{4, 4, 4, 4, 3}, {4, 4, 4, 4}, {8, 8}, {16}, {4, 6, 5}, {4, 4, 4, 3}, {15}}
 
-var doiPattern = regexp.MustCompile(`\b10\.\d{4,9}/[^\s"<>@]+`)
+var doiPattern = lazyregexp.New(`\b10\.\d{4,9}/[^\s"<>@]+`)
 
 // findCards returns the payment card numbers in a text, except in URLs and DOIs. It knows only the
 // common formats, because library barcodes have a Luhn check digit too.
@@ -37,7 +38,7 @@ func findCards(text string) []span {
 	if len(findCardNumbers(text)) == 0 {
 		return nil // the usual case, which needs no search for links
 	}
-	return findCardNumbers(hideSpans(text, slices.Concat(findLinks(text), findSpans(doiPattern, text))))
+	return findCardNumbers(hideSpans(text, slices.Concat(findLinks(text), findSpans(doiPattern(), text))))
 }
 
 func findCardNumbers(text string) (cards []span) {

@@ -3,8 +3,9 @@
 package mask
 
 import (
-	"regexp"
 	"strings"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // Some catalogue IDs and library cards have the format of a payment card. Alma's holdings, item and
@@ -34,8 +35,8 @@ const (
 	labelGap         = labelPunctuation + `(?:(?:is|was|ist|lautet|est|es|é)` + labelPunctuation + `)?(?:\n` + labelPunctuation + `)?`
 )
 
-func labelPattern(pattern string) *regexp.Regexp {
-	return regexp.MustCompile(`(?i)` + strings.ReplaceAll(pattern, " ", `[\pZ_-]?`))
+func labelPattern(pattern string) lazyregexp.Regexp {
+	return lazyregexp.New(`(?i)` + strings.ReplaceAll(pattern, " ", `[\pZ_-]?`))
 }
 
 var (
@@ -48,7 +49,7 @@ var (
 
 	// paymentDetails matches a security code, or a payment card's expiry date such as "exp 04/28". A library
 	// card's expiry date has a day.
-	paymentDetails = regexp.MustCompile(`(?i)\b(?:cv[vc]2?|csc|security code)\b|^\W*(?:exp\pL*\W*(?:date\W*)?)?(?:0?[1-9]|1[0-2])/\d\d(?:[^\d/]|$)`)
+	paymentDetails = lazyregexp.New(`(?i)\b(?:cv[vc]2?|csc|security code)\b|^\W*(?:exp\pL*\W*(?:date\W*)?)?(?:0?[1-9]|1[0-2])/\d\d(?:[^\d/]|$)`)
 )
 
 // maxLabelLen is how many bytes before a number are searched for its label.
@@ -59,12 +60,12 @@ const maxLabelLen = 120
 func startsWithPaymentDetails(text string) bool {
 	const maxDistance = 40
 
-	return paymentDetails.MatchString(text[:min(len(text), maxDistance)])
+	return paymentDetails().MatchString(text[:min(len(text), maxDistance)])
 }
 
 // endsWithLibraryLabel reports whether a number that follows text is a catalogue ID or a library card.
 func endsWithLibraryLabel(text string) bool {
 	text = text[max(0, len(text)-maxLabelLen):]
-	m := libraryLabel.FindStringSubmatchIndex(text)
-	return m != nil && !otherCard.MatchString(text[:max(m[2], m[4])])
+	m := libraryLabel().FindStringSubmatchIndex(text)
+	return m != nil && !otherCard().MatchString(text[:max(m[2], m[4])])
 }

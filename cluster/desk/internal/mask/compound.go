@@ -3,16 +3,17 @@
 package mask
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // These match a word that is joined to a name. An apostrophe after a name begins a suffix instead.
 var (
-	joinedBefore = regexp.MustCompile(`\pL[\pL\pM]*[-‐‑'’]$`)
-	joinedAfter  = regexp.MustCompile(`^[-‐‑](\pL[\pL\pM]*)`)
+	joinedBefore = lazyregexp.New(`\pL[\pL\pM]*[-‐‑'’]$`)
+	joinedAfter  = lazyregexp.New(`^[-‐‑](\pL[\pL\pM]*)`)
 )
 
 // compoundName extends a name by the joined words that are capitalised as it is: to "Mary-Ann Lee-Smith",
@@ -27,10 +28,10 @@ func compoundName(text string, name span) span {
 		return isWordRune(firstRune(word)) && (!capitalised || unicode.IsUpper(firstRune(word)))
 	}
 
-	if word := joinedBefore.FindString(name.before(text)); isNamePart(word) {
+	if word := joinedBefore().FindString(name.before(text)); isNamePart(word) {
 		name.from -= len(word)
 	}
-	if m := joinedAfter.FindStringSubmatch(name.after(text)); m != nil && isNamePart(m[1]) {
+	if m := joinedAfter().FindStringSubmatch(name.after(text)); m != nil && isNamePart(m[1]) {
 		name.to += len(m[0])
 	}
 	return name
@@ -38,8 +39,8 @@ func compoundName(text string, name span) span {
 
 // These match digits that are joined to a number, as in a price, a date or a shelf mark.
 var (
-	joinedDigitsBefore = regexp.MustCompile(`(\d+[-‐‑.,:/])+$`)
-	joinedDigitsAfter  = regexp.MustCompile(`^([-‐‑.,:/]\d+)+`)
+	joinedDigitsBefore = lazyregexp.New(`(\d+[-‐‑.,:/])+$`)
+	joinedDigitsAfter  = lazyregexp.New(`^([-‐‑.,:/]\d+)+`)
 )
 
 // unmistakableCardLen is the length from which a card number is no part of another number by chance.
@@ -49,13 +50,13 @@ func isShortCard(card string) bool {
 	return len(strings.Join(runWords(card), "")) < unmistakableCardLen
 }
 
-var paragraphBreak = regexp.MustCompile(`\n[\s\p{Zs}]*\n`)
+var paragraphBreak = lazyregexp.New(`\n[\s\p{Zs}]*\n`)
 
 // isSplitCard reports whether a match of a short card number may be two numbers, as in "pages 730-419".
 // Hyphens are expected where the card number itself has separators.
 func (p Person) isSplitCard(match string) bool {
 	regrouped := strings.ContainsFunc(match, unicode.IsPunct) && !slices.Equal(runWords(match), runWords(p.Card))
-	return isShortCard(match) && !strings.ContainsFunc(match, unicode.IsLetter) && (regrouped || paragraphBreak.MatchString(match))
+	return isShortCard(match) && !strings.ContainsFunc(match, unicode.IsLetter) && (regrouped || paragraphBreak().MatchString(match))
 }
 
 // compoundNumber extends a short card number by the digits that are joined to it: 4821 to 4821.5.
@@ -64,8 +65,8 @@ func compoundNumber(text string, card span) span {
 		return card
 	}
 
-	before := joinedDigitsBefore.FindString(card.before(text))
-	after := joinedDigitsAfter.FindString(card.after(text))
+	before := joinedDigitsBefore().FindString(card.before(text))
+	after := joinedDigitsAfter().FindString(card.after(text))
 	return span{card.from - len(before), card.to + len(after)}
 }
 
@@ -98,7 +99,7 @@ func (p Person) findNameAndCard(text string) (whole, longer []span) {
 		if i := slices.IndexFunc(others, func(o span) bool { return o != s && o.from <= s.from && s.to <= o.to }); i >= 0 {
 			extended = others[i]
 		}
-		add(s, extended, paragraphBreak.MatchString(s.of(text)) || p.mayBeTwoClauses(text, s))
+		add(s, extended, paragraphBreak().MatchString(s.of(text)) || p.mayBeTwoClauses(text, s))
 	}
 	return whole, longer
 }

@@ -3,9 +3,10 @@
 package mask
 
 import (
-	"regexp"
 	"slices"
 	"strings"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // This file finds the mentions that markup or percent-encoding hides, such as "Ada **Byron**",
@@ -13,13 +14,13 @@ import (
 
 var (
 	// Like localPartBefore and domainAfter, these detect that a match is only part of a longer address.
-	apostropheBefore = regexp.MustCompile(`\pL'$`)
-	plusBefore       = regexp.MustCompile(`[\pL\d]\+$`)
-	hostAfter        = regexp.MustCompile(`(?i)^(?:-[a-z\d-]+)?\.[a-z]{2}`)
+	apostropheBefore = lazyregexp.New(`\pL'$`)
+	plusBefore       = lazyregexp.New(`[\pL\d]\+$`)
+	hostAfter        = lazyregexp.New(`(?i)^(?:-[a-z\d-]+)?\.[a-z]{2}`)
 
-	extensionAfter = regexp.MustCompile(`(?i)^\.(?:html?|json|xml|pdf|csv|txt|vcf|php|aspx?|png|jpe?g)\b`)
-	inParameter    = regexp.MustCompile(`=\S*$`)
-	percentEscape  = regexp.MustCompile(`%[[:xdigit:]]{2}`)
+	extensionAfter = lazyregexp.New(`(?i)^\.(?:html?|json|xml|pdf|csv|txt|vcf|php|aspx?|png|jpe?g)\b`)
+	inParameter    = lazyregexp.New(`=\S*$`)
+	percentEscape  = lazyregexp.New(`%[[:xdigit:]]{2}`)
 )
 
 // findMentions returns the mentions in a text as it is written, as it is shown, and as a URL reads.
@@ -48,7 +49,7 @@ func (p Person) findWhole(text string) []span {
 // parameter, a plus stands for a space.
 func endsLocalPart(text string, address span) bool {
 	before := address.before(text)
-	return apostropheBefore.MatchString(before) || (plusBefore.MatchString(before) && !inParameter.MatchString(before))
+	return apostropheBefore().MatchString(before) || (plusBefore().MatchString(before) && !inParameter().MatchString(before))
 }
 
 // withoutShortCard drops a card number that decoding could produce by chance, as 4821 from 48*21.
@@ -71,7 +72,7 @@ func (p Person) dropShownInOthers(text string, shown shownText, matches []span) 
 		for _, s := range term.find(shown.text) {
 			afterEmphasis := strings.ContainsRune("*_~`", lastRune(text[:shown.sources[s.from].from]))
 			joined := afterEmphasis && splitsWord(shown.text, s.from)
-			if joined || localPartBefore.MatchString(s.before(shown.text)) || endsLocalPart(shown.text, s) {
+			if joined || localPartBefore().MatchString(s.before(shown.text)) || endsLocalPart(shown.text, s) {
 				longer = append(longer, s)
 			}
 		}
@@ -92,9 +93,9 @@ func (p Person) findPercentEncoded(text string) []span {
 
 		// A plus that is encoded fewer times than the @ stands for a space.
 		atSign := s.from + max(0, strings.Index(s.of(link.text), "@"))
-		hasPlus := plusBefore.MatchString(before) && width(s.from-1) >= width(atSign)
-		longerHost := hostAfter.MatchString(after) && !extensionAfter.MatchString(after)
-		return hasPlus || longerHost || localPartBefore.MatchString(before) || apostropheBefore.MatchString(before)
+		hasPlus := plusBefore().MatchString(before) && width(s.from-1) >= width(atSign)
+		longerHost := hostAfter().MatchString(after) && !extensionAfter().MatchString(after)
+		return hasPlus || longerHost || localPartBefore().MatchString(before) || apostropheBefore().MatchString(before)
 	})
 
 	p.Email = ""
@@ -116,6 +117,6 @@ func (p Person) alsoDecoded(filter func(data []byte) bool) func(data []byte) boo
 		if shown := stripMarkup(text); shown != text && filter([]byte(shown)) {
 			return true
 		}
-		return percentEscape.MatchString(text) && filter([]byte(decodeLink(text).text))
+		return percentEscape().MatchString(text) && filter([]byte(decodeLink(text).text))
 	}
 }

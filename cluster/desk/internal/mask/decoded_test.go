@@ -96,6 +96,11 @@ func FuzzDecoded(f *testing.F) {
 	})
 }
 
+func TestPhraseIsFoundAcrossItalics(t *testing.T) {
+	p := Phrase{Text: "red fox, den", WholeWords: true, InItalics: true}
+	assertMasks(t, func(text string) string { return RedactMatches(text, p.Find(text)) }, Redacted, "«red _fox_, den», r_ed fox, den")
+}
+
 func TestPhraseIsFoundInEncodedLinks(t *testing.T) {
 	for marked, phrase := range map[string]string{
 		"«Numbat#5521» x.test/?a=«Numbat%235521»&b=«numbat%25235521»&c=Numbat%2355210": "Numbat#5521",

@@ -3,8 +3,9 @@
 package mask
 
 import (
-	"regexp"
 	"strings"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // maxInvertedWords is the longest name that is also searched for with the surname first.
@@ -12,8 +13,8 @@ const maxInvertedWords = 6
 
 // These match a capitalised word beside a name.
 var (
-	capitalisedBefore = regexp.MustCompile(`\p{Lu}\p{Ll}[\pL\pM]* $`)
-	capitalisedAfter  = regexp.MustCompile(`^ \p{Lu}\p{Ll}[\pL\pM]*`)
+	capitalisedBefore = lazyregexp.New(`\p{Lu}\p{Ll}[\pL\pM]* $`)
+	capitalisedAfter  = lazyregexp.New(`^ \p{Lu}\p{Ll}[\pL\pM]*`)
 )
 
 // termsInEachOrder returns nameTerms for a name and, if p.Inverted is set, for its other orders. The
@@ -41,13 +42,13 @@ func adjacentNames(text string, name span) (list span, ok bool) {
 		return name, false
 	}
 
-	before := capitalisedBefore.FindString(name.before(text))
-	after := capitalisedAfter.FindString(name.after(text))
+	before := capitalisedBefore().FindString(name.before(text))
+	after := capitalisedAfter().FindString(name.after(text))
 	return span{name.from - len(before), name.to + len(after)}, before != "" && after != ""
 }
 
 // upperCaseBefore matches a word in capitals before a name.
-var upperCaseBefore = regexp.MustCompile(`\p{Lu}{2}\s+$`)
+var upperCaseBefore = lazyregexp.New(`\p{Lu}{2}\s+$`)
 
 // mayBeTwoClauses reports whether capitals fail to mark an inverted match as a name, as in "if it takes
 // too long, mark it". A name that was given with a comma matches in any case.
@@ -57,7 +58,7 @@ func (p Person) mayBeTwoClauses(text string, name span) bool {
 		return false
 	}
 
-	allCapitals := given == strings.ToUpper(given) && upperCaseBefore.MatchString(name.before(text))
+	allCapitals := given == strings.ToUpper(given) && upperCaseBefore().MatchString(name.before(text))
 	return isLowerCase(surname) || isLowerCase(given) || allCapitals
 }
 

@@ -3,8 +3,9 @@
 package mask
 
 import (
-	"regexp"
 	"strings"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // This file finds a name whose words a URL joins, as in ?q=Ada+Byron and /people/ada-byron.
@@ -13,8 +14,8 @@ var (
 	// joinersAsSpaces preserves byte offsets.
 	joinersAsSpaces = strings.NewReplacer("+", " ", "-", " ")
 
-	localPartAfter = regexp.MustCompile(`^[\w.+-]*@`)
-	slugAfter      = regexp.MustCompile(`^[-_+.][\pL\d]`)
+	localPartAfter = lazyregexp.New(`^[\w.+-]*@`)
+	slugAfter      = lazyregexp.New(`^[-_+.][\pL\d]`)
 )
 
 // nameOnly returns p without the address and the numbers.
@@ -28,7 +29,7 @@ func (p Person) nameOnly() Person {
 // linkPath returns a decoded URL with its host hidden.
 func linkPath(link string) decodedText {
 	url := decodeLink(link)
-	url.text = hideSpans(url.text, findSpans(hostPattern, url.text))
+	url.text = hideSpans(url.text, findSpans(hostPattern(), url.text))
 	return url
 }
 
@@ -57,7 +58,7 @@ func (p Person) findJoined(url string) (sure, doubtful []span) {
 	add := func(s span, joiner string, certain bool) {
 		switch {
 		case !strings.Contains(s.of(url), joiner):
-		case certain && !localPartAfter.MatchString(s.after(url)):
+		case certain && !localPartAfter().MatchString(s.after(url)):
 			sure = append(sure, s)
 		default:
 			doubtful = append(doubtful, s)
@@ -75,7 +76,7 @@ func (p Person) findJoined(url string) (sure, doubtful []span) {
 	p.Name = joinersAsSpaces.Replace(p.Name)
 	for _, s := range p.findName(joinersAsSpaces.Replace(url)) {
 		starts := strings.ContainsRune("/=#", lastRune(s.before(url)))
-		ends := !slugAfter.MatchString(s.after(url)) || extensionAfter.MatchString(s.after(url))
+		ends := !slugAfter().MatchString(s.after(url)) || extensionAfter().MatchString(s.after(url))
 		add(s, "-", starts && ends)
 	}
 	return sure, doubtful
@@ -95,7 +96,7 @@ func (p Person) joinedInLinksFilter() func(data []byte) bool {
 		}
 
 		// Finding the links is slow, so first rule out most records.
-		if !hasName(text) && (!percentEscape.MatchString(text) || !hasName(decodeLink(text).text)) {
+		if !hasName(text) && (!percentEscape().MatchString(text) || !hasName(decodeLink(text).text)) {
 			return false
 		}
 

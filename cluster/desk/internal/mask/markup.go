@@ -4,10 +4,11 @@ package mask
 
 import (
 	"html"
-	"regexp"
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // This file reads a text without the Markdown and HTML that can split a name, as in "Ada **Byron**".
@@ -19,10 +20,10 @@ const markupStarts = "*_~`[]<>&\\"
 // These match at the start of a text. None of them reads past the start of its next match, which keeps
 // the cost linear.
 var (
-	linkEnd   = regexp.MustCompile(`^\](?:\((?:[^\x00- ()\]]|\([^\x00- ()\]]*\))*(?: "[^\x00-\x1f"\]]*")?\)|\[\d*\])?`)
-	footnote  = regexp.MustCompile(`^\[\d{1,3}\]`)
-	inlineTag = regexp.MustCompile(`^(?i)</?(?:a|b|i|u|s|em|strong|span|code|mark|del|ins)(?: [^\x00-\x1f<>]*)?>`)
-	entity    = regexp.MustCompile(`^&#?\w{1,10};`)
+	linkEnd   = lazyregexp.New(`^\](?:\((?:[^\x00- ()\]]|\([^\x00- ()\]]*\))*(?: "[^\x00-\x1f"\]]*")?\)|\[\d*\])?`)
+	footnote  = lazyregexp.New(`^\[\d{1,3}\]`)
+	inlineTag = lazyregexp.New(`^(?i)</?(?:a|b|i|u|s|em|strong|span|code|mark|del|ins)(?: [^\x00-\x1f<>]*)?>`)
+	entity    = lazyregexp.New(`^&#?\w{1,10};`)
 )
 
 // markupAt returns the length of the markup at an offset, and the text that it shows. Characters that
@@ -42,22 +43,22 @@ func markupAt(text string, at int) (size int, shown string) {
 		}
 		return size, ""
 	case '[':
-		if number := footnote.FindString(rest); number != "" {
+		if number := footnote().FindString(rest); number != "" {
 			return len(number), number
 		}
 		return 1, ""
 	case ']':
-		return len(linkEnd.FindString(rest)), ""
+		return len(linkEnd().FindString(rest)), ""
 	case '>':
 		if before == '\n' { // a quotation continues
 			return 1, ""
 		}
 	case '<':
-		if tag := inlineTag.FindString(rest); tag != "" {
+		if tag := inlineTag().FindString(rest); tag != "" {
 			return len(tag), ""
 		}
 	case '&':
-		if name := entity.FindString(rest); name != "" {
+		if name := entity().FindString(rest); name != "" {
 			return len(name), html.UnescapeString(name)
 		}
 	case '\\':
@@ -91,7 +92,12 @@ func eachShown(text string, f func(part span, shown string)) {
 
 // stripMarkup returns a text without its markup.
 func stripMarkup(text string) string {
+	if !strings.ContainsAny(text, markupStarts) {
+		return text
+	}
+
 	var out strings.Builder
+	out.Grow(len(text))
 	eachShown(text, func(_ span, shown string) { out.WriteString(shown) })
 	return out.String()
 }

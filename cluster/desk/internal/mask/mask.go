@@ -7,7 +7,7 @@
 // it replaces stays, with the prefix Legacy, until desk.Floor reaches that level.
 package mask
 
-import "regexp"
+import "refdesk/cluster/desk/lazyregexp"
 
 // Replacements for removed text.
 const (
@@ -17,14 +17,14 @@ const (
 	Erased   = "[erased]"
 )
 
-var maskPattern = regexp.MustCompile(`\[(?:card number|masked|redacted|erased)\]`)
+var maskPattern = lazyregexp.New(`\[(?:card number|masked|redacted|erased)\]`)
 
 // hideMasks hides the replacements in a text, so that they aren't taken for names.
-func hideMasks(text string) string { return hideSpans(text, findSpans(maskPattern, text)) }
+func hideMasks(text string) string { return hideSpans(text, findSpans(maskPattern(), text)) }
 
 // personalPattern matches email addresses and possible telephone or card numbers: digits with the usual
 // separators.
-var personalPattern = regexp.MustCompile(`[^\s@<>"(),;:]+@[^\s@<>"(),;:]+\.[^\s@<>"(),;:]+|\+?\p{Nd}(?:[ ().\-/]{0,2}\p{Nd}){6,}`)
+var personalPattern = lazyregexp.New(`[^\s@<>"(),;:]+@[^\s@<>"(),;:]+\.[^\s@<>"(),;:]+|\+?\p{Nd}(?:[ ().\-/]{0,2}\p{Nd}){6,}`)
 
 // Masker masks the texts of one chat or ticket, in the order in which they were written. The zero
 // value knows nothing about the patron.
@@ -43,7 +43,7 @@ func (m *Masker) LearnNames(names ...string) {
 
 // LearnContext notes whether a text makes the dates after it personal data.
 func (m *Masker) LearnContext(text string) {
-	m.birthMentioned = m.birthMentioned || birthWords.MatchString(text)
+	m.birthMentioned = m.birthMentioned || birthWords().MatchString(text)
 }
 
 // Mask replaces names, email addresses, personal numbers and the private parts of links.
@@ -68,13 +68,13 @@ func (m *Masker) findPersonal(text string) (found []span) {
 	}
 
 	prose := hideSpans(text, links)
-	if personalPattern.MatchString(prose) {
+	if personalPattern().MatchString(prose) {
 		prose = hideHarmless(prose, !m.birthMentioned)
-		found = append(found, findSpans(personalPattern, prose)...)
+		found = append(found, findSpans(personalPattern(), prose)...)
 	}
 	found = append(found, m.findOwnNumbers(prose)...)
 
 	// Names are classified by their context, which includes the dates that were hidden above.
-	prose = hideSpans(text, append(links, findSpans(doiPattern, text)...))
+	prose = hideSpans(text, append(links, findSpans(doiPattern(), text)...))
 	return append(found, m.names.findInProse(hideMasks(prose))...)
 }

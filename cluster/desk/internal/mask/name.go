@@ -3,11 +3,12 @@
 package mask
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // namePartKind determines where a part of a name is masked.
@@ -55,7 +56,7 @@ func splitWords(text string) (words []nameWord) {
 }
 
 // nameSuffix matches what mail systems append to a name: a domain, or "via" and a list's name.
-var nameSuffix = regexp.MustCompile(`@\S+| via .*`)
+var nameSuffix = lazyregexp.New(`@\S+| via .*`)
 
 // add adds a name as a person or their email client gave it.
 func (n *nameSet) add(name string) {
@@ -68,7 +69,7 @@ func (n *nameSet) add(name string) {
 		n.prefixes = map[string]bool{}
 	}
 
-	name = nameSuffix.ReplaceAllString(hideMasks(name), "")
+	name = nameSuffix().ReplaceAllString(hideMasks(name), "")
 	n.addUnspaced(name)
 	for _, spelling := range spellings(name) {
 		n.addSpelling(spelling)
@@ -157,7 +158,7 @@ func (n *nameSet) addUnspaced(name string) {
 func (n *nameSet) findUnspaced(text string) (found []span) {
 	for _, part := range n.unspaced {
 		for _, match := range findSubstring(text, part) {
-			if utf8.RuneCountInString(part) > 1 || honorificAfter.MatchString(match.after(text)) {
+			if utf8.RuneCountInString(part) > 1 || honorificAfter().MatchString(match.after(text)) {
 				found = append(found, match)
 			}
 		}
@@ -274,17 +275,17 @@ func usedAsName(text string, w nameWord) bool {
 	before := w.before(text)
 	after := w.after(text)
 	capitalised := isCapitalised(w.of(text))
-	endsPhrase := phraseEnd.MatchString(after)
+	endsPhrase := phraseEnd().MatchString(after)
 
 	switch {
-	case introductionBefore.MatchString(before):
+	case introductionBefore().MatchString(before):
 		return true
-	case monthNames[w.folded] && (dateBefore.MatchString(before) || dateAfter.MatchString(after)):
+	case monthNames[w.folded] && (dateBefore().MatchString(before) || dateAfter().MatchString(after)):
 		return false
-	case greetingBefore.MatchString(before):
+	case greetingBefore().MatchString(before):
 		return endsPhrase || greetedByName(before, after, w, capitalised)
-	case sentenceStart.MatchString(before):
-		return endsPhrase || (verbAfter.MatchString(after) && !pronounNames[w.folded])
+	case sentenceStart().MatchString(before):
+		return endsPhrase || (verbAfter().MatchString(after) && !pronounNames[w.folded])
 	}
 	return capitalised
 }
@@ -295,7 +296,7 @@ func greetedByName(before, after string, w nameWord, capitalised bool) bool {
 	if capitalised && !punctuated {
 		return true
 	}
-	if objectAfter.MatchString(after) || pronounNames[w.folded] {
+	if objectAfter().MatchString(after) || pronounNames[w.folded] {
 		return false
 	}
 	return capitalised || !punctuated

@@ -3,10 +3,11 @@
 package mask
 
 import (
-	"regexp"
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // This file holds the vocabulary of name masking. Apply depends on it, so changing it after a
@@ -62,24 +63,24 @@ func wordSet(words string) map[string]bool {
 
 // These match the text before a word that may be a name.
 var (
-	introductionBefore = regexp.MustCompile(`(?i)\b(?:(?:mrs?|ms|mx|dr|prof|sra?|mme)\.?|dear|herrn?|frau|liebe[r]?|` +
+	introductionBefore = lazyregexp.New(`(?i)\b(?:(?:mrs?|ms|mx|dr|prof|sra?|mme)\.?|dear|herrn?|frau|liebe[r]?|` +
 		`(?:sur)?name(?: is| ist|:|['’]s)|named|me llamo|nombre es|m['’]appelle|hei(?:ß|ss)e) +$`)
-	greetingBefore = regexp.MustCompile(`(?i)(?:^|[^\p{L}])(?:hi|hello|hey|morning|afternoon|evening|thanks|thank you|thx|welcome|` +
+	greetingBefore = lazyregexp.New(`(?i)(?:^|[^\p{L}])(?:hi|hello|hey|morning|afternoon|evening|thanks|thank you|thx|welcome|` +
 		`sorry|ok|okay|bye|goodbye|cheers|regards|sincerely|best|i am|i['’]?m|this is|hallo|danke|hola|gracias|soy|` +
 		`bonjour|merci|olá|obrigad[oa]|merhaba|привіт|дякую|مرحبا|شكرا|يا|اسمي)[ ,،]+$`)
-	sentenceStart = regexp.MustCompile(`(?:^|[\n.!?:¿¡]| [-–—~])[\s>*"“(~–—-]*$`)
-	dateBefore    = regexp.MustCompile(`(?i)(?:\b(?:in|since|until|till|during|early|late|mid|last|next|every|(?:end|start|beginning) of|im|en)|` +
+	sentenceStart = lazyregexp.New(`(?:^|[\n.!?:¿¡]| [-–—~])[\s>*"“(~–—-]*$`)
+	dateBefore    = lazyregexp.New(`(?i)(?:\b(?:in|since|until|till|during|early|late|mid|last|next|every|(?:end|start|beginning) of|im|en)|` +
 		`\b\d\d?(?:st|nd|rd|th)?(?: of| de)?)[ -]$`)
 )
 
 // These match the text after a word that may be a name.
 var (
-	phraseEnd = regexp.MustCompile(`^(?: *(?:$|[\n,،.!?:;)<(])| [-–—] |['’]s\b| here\b| \p{Lu}(?:\.|$))`)
-	dateAfter = regexp.MustCompile(`^(?:\.? (?:the |de )?(?:\d\d?(?:st|nd|rd|th)?|` + yearPattern + `)(?:$|[^\w-]|-\d\d?\b)| (?:issue|edition)\b)`)
-	verbAfter = regexp.MustCompile(`^ (?:is|was|has|had|does|did|will|would|can|cannot|could|should|wants|needs|asks|says|said|` +
+	phraseEnd = lazyregexp.New(`^(?: *(?:$|[\n,،.!?:;)<(])| [-–—] |['’]s\b| here\b| \p{Lu}(?:\.|$))`)
+	dateAfter = lazyregexp.New(`^(?:\.? (?:the |de )?(?:\d\d?(?:st|nd|rd|th)?|` + yearPattern + `)(?:$|[^\w-]|-\d\d?\b)| (?:issue|edition)\b)`)
+	verbAfter = lazyregexp.New(`^ (?:is|was|has|had|does|did|will|would|can|cannot|could|should|wants|needs|asks|says|said|` +
 		`wrote|rang|came|left|sent|took|lost|paid|prefers|and|from|\w{2,}[^e\W]ed)(?:n?['’]t)?\b`)
-	objectAfter    = regexp.MustCompile(`(?i)^ (?:i|you|we|he|she|it|they|me|my|the|this|that|there|a|an|to|do|be|try|someone|\d+)\b`)
-	honorificAfter = regexp.MustCompile(`^ ?(?:先生|女士|小姐|太太|同学|同學|老师|老師|教授|博士|さん|さま|様|님|씨|선생)`)
+	objectAfter    = lazyregexp.New(`(?i)^ (?:i|you|we|he|she|it|they|me|my|the|this|that|there|a|an|to|do|be|try|someone|\d+)\b`)
+	honorificAfter = lazyregexp.New(`^ ?(?:先生|女士|小姐|太太|同学|同學|老师|老師|教授|博士|さん|さま|様|님|씨|선생)`)
 )
 
 // Inflections of names: the Germanic genitive, East Slavic cases, and Arabic prefixes.
@@ -114,20 +115,30 @@ var baseLetters = func() map[rune]rune {
 
 // foldName returns a word in lower case and without accents.
 func foldName(word string) string {
-	out := make([]byte, 0, 256) // on the stack
-	for _, r := range word {
-		switch {
-		case 'A' <= r && r <= 'Z':
-			out = append(out, byte(r)+'a'-'A')
-		case r < utf8.RuneSelf:
-			out = append(out, byte(r))
-		case r == utf8.RuneError: // frequent in encoded records
-			out = utf8.AppendRune(out, r)
-		default:
+	return string(appendFolded(make([]byte, 0, 256), []byte(word))) // the buffer is on the stack
+}
+
+// appendFolded appends the result of foldName. An erasure calls it for every record.
+func appendFolded(out, text []byte) []byte {
+	for i := 0; i < len(text); {
+		if c := text[i]; c < utf8.RuneSelf {
+			if 'A' <= c && c <= 'Z' {
+				c += 'a' - 'A'
+			}
+			out = append(out, c)
+			i++
+			continue
+		}
+
+		r, size := utf8.DecodeRune(text[i:])
+		if r == utf8.RuneError { // frequent in encoded records
+			out = append(out, string(utf8.RuneError)...)
+		} else {
 			out = appendUnaccented(out, unicode.ToLower(r))
 		}
+		i += size
 	}
-	return string(out)
+	return out
 }
 
 func appendUnaccented(out []byte, lower rune) []byte {

@@ -3,11 +3,12 @@
 package mask
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // unmistakableNearCardLen is the length from which a card number with dots in it, or letters around it,
@@ -15,11 +16,11 @@ import (
 const unmistakableNearCardLen = 10
 
 var (
-	middleInitial = regexp.MustCompile(`^(?:\pL\.|\p{Lu}[\s_])`)
+	middleInitial = lazyregexp.New(`^(?:\pL\.|\p{Lu}[\s_])`)
 
 	// These match text that makes a joined name part of an email address, a URL or a longer name.
-	attachedBefore = regexp.MustCompile(`(?:[@/]\S*|\p{Lu}[\pL\pM]*[_.])$`)
-	attachedAfter  = regexp.MustCompile(`^(?:\S*@|_\p{Lu})`)
+	attachedBefore = lazyregexp.New(`(?:[@/]\S*|\p{Lu}[\pL\pM]*[_.])$`)
+	attachedAfter  = lazyregexp.New(`^(?:\S*@|_\p{Lu})`)
 )
 
 // loosened makes terms accept dots and underscores as separators, and a middle initial in a name.
@@ -33,7 +34,7 @@ func loosened(terms []searchTerm) []searchTerm {
 
 // withoutInitials removes the initials from the name, if at least two words remain.
 func (p Person) withoutInitials() Person {
-	isInitial := func(word string) bool { return middleInitial.FindString(word) == word }
+	isInitial := func(word string) bool { return middleInitial().FindString(word) == word }
 	if words := slices.DeleteFunc(strings.Fields(p.Name), isInitial); len(words) > 1 {
 		p.Name = strings.Join(words, " ")
 	}
@@ -84,7 +85,7 @@ func (p Person) findNearForms(text string) (sure, doubtful []span) {
 	}
 
 	for _, s := range p.nearNames(text) {
-		attached := attachedBefore.MatchString(s.before(text)) || attachedAfter.MatchString(s.after(text))
+		attached := attachedBefore().MatchString(s.before(text)) || attachedAfter().MatchString(s.after(text))
 		switch {
 		case splitsWord(text, s.from) || splitsWord(text, s.to):
 		case p.isJoinedName(s.of(text)) && !attached && compoundName(text, s) == s:
@@ -107,6 +108,13 @@ func (p Person) mayHaveSureForm(text string) bool {
 
 // NearFilter is like Filter, for the near forms that Similar lists.
 func (p Person) NearFilter() func(data []byte) bool { return p.prefiltered(p.nearFilter()) }
+
+// EitherFilter accepts at least what Filter or NearFilter accepts, for the cost of one of them.
+func (p Person) EitherFilter() func(data []byte) bool {
+	mentions := p.filter()
+	resembles := p.nearFilter()
+	return p.alsoDecoded(p.prefiltered(func(data []byte) bool { return mentions(data) || resembles(data) }))
+}
 
 func (p Person) nearFilter() func(data []byte) bool {
 	card := p.nearCardTerms()
@@ -134,7 +142,7 @@ func (p Person) Similar(text string) (out []string) {
 	for _, s := range append(kept, near...) {
 		if !slices.ContainsFunc(covered, func(c span) bool { return c.from < s.to && s.from < c.to }) {
 			covered = append(covered, s)
-			out = append(out, strings.Join(strings.Fields(paragraphBreak.ReplaceAllString(s.of(text), " ¶ ")), " "))
+			out = append(out, strings.Join(strings.Fields(paragraphBreak().ReplaceAllString(s.of(text), " ¶ ")), " "))
 		}
 	}
 	return out

@@ -3,9 +3,10 @@
 package mask
 
 import (
-	"regexp"
 	"strings"
 	"unicode"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 const digitsOnly = "0123456789"
@@ -17,22 +18,22 @@ const (
 )
 
 var (
-	groupedNumber = regexp.MustCompile(`\d(?:[ ().-]{0,2}\d){4,}`)
+	groupedNumber = lazyregexp.New(`\d(?:[ ().-]{0,2}\d){4,}`)
 
 	// These match the text before a person's number, and before that of a record.
-	ownNumberLabel = regexp.MustCompile(`(?i)(?:\b(?:card|(?:my|library|patron|student|user) (?:id|number|barcode)|phone|mobile|` +
+	ownNumberLabel = lazyregexp.New(`(?i)(?:\b(?:card|(?:my|library|patron|student|user) (?:id|number|barcode)|phone|mobile|` +
 		`tarjeta|carte|cartão|kart)\b|ausweis|证号|證號|卡号|卡號)[^\d\n,;?]{0,16}$`)
-	recordNumberLabel = regexp.MustCompile(`(?i)\b(?:record|item|book|article|guide|bib|mms|jstor|accession|document)\b[^\d\n,;.?]{0,16}$`)
+	recordNumberLabel = lazyregexp.New(`(?i)\b(?:record|item|book|article|guide|bib|mms|jstor|accession|document)\b[^\d\n,;.?]{0,16}$`)
 
 	// recordNumber matches item barcodes and Alma record IDs.
-	recordNumber = regexp.MustCompile(`^(?:3\d{13}|99\d{10,})$`)
+	recordNumber = lazyregexp.New(`^(?:3\d{13}|99\d{10,})$`)
 )
 
 // LearnNumbers collects the numbers outside links that may be the patron's own: those labelled as a
 // card or phone number, and the long ones that the patron wrote, unless they identify a record.
 func (m *Masker) LearnNumbers(text string, byPatron bool) {
 	text = plainSeparators(text).text
-	if !groupedNumber.MatchString(text) {
+	if !groupedNumber().MatchString(text) {
 		return
 	}
 	if m.numbers == nil {
@@ -40,11 +41,11 @@ func (m *Masker) LearnNumbers(text string, byPatron bool) {
 	}
 
 	prose := hideHarmless(hideSpans(text, findLinks(text)), true)
-	for _, number := range findSpans(groupedNumber, prose) {
+	for _, number := range findSpans(groupedNumber(), prose) {
 		digits := Digits(number.of(prose))
 		label := number.before(prose)
-		isRecord := recordNumberLabel.MatchString(label) || recordNumber.MatchString(digits)
-		if ownNumberLabel.MatchString(label) || (byPatron && len(digits) >= minUnlabelledNumber && !isRecord) {
+		isRecord := recordNumberLabel().MatchString(label) || recordNumber().MatchString(digits)
+		if ownNumberLabel().MatchString(label) || (byPatron && len(digits) >= minUnlabelledNumber && !isRecord) {
 			m.numbers[digits] = true
 		}
 	}

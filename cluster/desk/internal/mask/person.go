@@ -3,11 +3,12 @@
 package mask
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // Person finds the mentions of a person who is being erased. It searches other people's
@@ -23,8 +24,8 @@ type Person struct {
 
 // These match neighbouring text that makes an email address part of a longer one.
 var (
-	localPartBefore = regexp.MustCompile(`[A-Za-z\d][._-]$`)
-	domainAfter     = regexp.MustCompile(`^\.[a-z]{2,3}\b`)
+	localPartBefore = lazyregexp.New(`[A-Za-z\d][._-]$`)
+	domainAfter     = lazyregexp.New(`^\.[a-z]{2,3}\b`)
 )
 
 // Redact replaces the person's mentions in a text, and reports whether there were any.
@@ -43,7 +44,7 @@ func (p Person) Find(text string) (found []Match) {
 
 func (p Person) findLiteral(text string) []span {
 	found := slices.DeleteFunc(findTerms(text, p.emailTerms()), func(s span) bool {
-		return localPartBefore.MatchString(s.before(text)) || domainAfter.MatchString(s.after(text))
+		return localPartBefore().MatchString(s.before(text)) || domainAfter().MatchString(s.after(text))
 	})
 	whole, _ := p.findNameAndCard(text)
 	near, _ := p.findNearForms(text)
@@ -153,7 +154,7 @@ func (t searchTerm) matchLen(text string) int {
 			}
 			rest = trimmed
 			if t.initial && i == len(t.chunks)-1 {
-				rest = strings.TrimLeftFunc(rest[len(middleInitial.FindString(rest)):], t.separator)
+				rest = strings.TrimLeftFunc(rest[len(middleInitial().FindString(rest)):], t.separator)
 			}
 		}
 

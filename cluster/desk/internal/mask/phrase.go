@@ -3,11 +3,12 @@
 package mask
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // Phrase is a text that staff redact. It matches in any letter case, and however it was spaced, wrapped
@@ -17,6 +18,7 @@ type Phrase struct {
 	WholeWords bool // skip the matches inside longer words
 	Shortened  bool // the searched text may have been cut off with "…", as subjects are
 	InLinks    bool // also match it where it is percent-encoded, or where a URL has a plus for its spaces
+	InItalics  bool // also match it across the underscores at the edges of its words
 }
 
 // Match is an occurrence of a Phrase, as a range of bytes.
@@ -67,7 +69,7 @@ func (p Phrase) findLiteral(text string) (found []Match) {
 	}
 
 	// A phrase has no control characters, so it cannot match these.
-	text = maskPattern.ReplaceAllStringFunc(text, func(m string) string { return strings.Repeat("\x00", len(m)) })
+	text = maskPattern().ReplaceAllStringFunc(text, func(m string) string { return strings.Repeat("\x00", len(m)) })
 
 	first := firstRune(want)
 	next := 0
@@ -88,13 +90,14 @@ func (p Phrase) matchAt(text string, from int, want string) (m Match, ok bool) {
 	at := from
 	broken := false
 	for i, r := range want {
-		n, wrapped := matchRune(text[at:], r, firstRune(want[i+utf8.RuneLen(r):]))
+		withinWord := isWordRune(r) && isWordRune(lastRune(want[:i]))
+		n, wrapped := matchRune(text[at:], r, firstRune(want[i+utf8.RuneLen(r):]), p.InItalics && !withinWord)
 		if n == 0 {
 			ok = len(strings.TrimSpace(want[:i])) >= minTruncatedLen && p.isCutAt(text, at)
 			return Match{from, endOfCut(text, at), splitsWord(text, from) || splitsNumber(text, from)}, ok
 		}
 
-		broken = broken || (wrapped && isWordRune(r) && isWordRune(lastRune(want[:i])))
+		broken = broken || (wrapped && withinWord)
 		at += n
 	}
 
@@ -123,16 +126,16 @@ func splitsNumber(text string, at int) bool {
 
 // matchRune returns how many bytes at the start of text stand for r, or 0, and whether they include a
 // line break. next is the character after r.
-func matchRune(text string, r, next rune) (n int, wrapped bool) {
+func matchRune(text string, r, next rune, skipUnderscores bool) (n int, wrapped bool) {
 	if r == ' ' {
-		gap := layoutPrefix(text, next)
+		gap := layoutPrefix(text, next, skipUnderscores)
 		if !strings.ContainsFunc(gap, unicode.IsSpace) {
 			return 0, false
 		}
 		return len(gap), strings.Contains(gap, "\n")
 	}
 
-	gap := layoutPrefix(text, r)
+	gap := layoutPrefix(text, r, skipUnderscores)
 	wrapped = strings.Count(gap, "\n") == 1
 	size := letterLen(text[len(gap):], r)
 	if size == 0 || (!wrapped && strings.ContainsFunc(gap, unicode.IsSpace)) {
@@ -165,7 +168,7 @@ const maxLayoutLen = 256
 
 // layoutPrefix returns the white space, quote markers, bold markup and invisible characters at the start
 // of text, up to the character stop.
-func layoutPrefix(text string, stop rune) string {
+func layoutPrefix(text string, stop rune, skipUnderscores bool) string {
 	at := 0
 	newLine := false
 	for {
@@ -175,7 +178,7 @@ func layoutPrefix(text string, stop rune) string {
 			return text[:at]
 		case strings.HasPrefix(text[at:], "**"):
 			at += len("**")
-		case unicode.IsSpace(r), isInvisible(r), r == '>' && newLine:
+		case unicode.IsSpace(r), isInvisible(r), r == '>' && newLine, r == '_' && skipUnderscores:
 			newLine = newLine || r == '\n'
 			at += size
 		default:
@@ -203,7 +206,7 @@ func endOfCut(text string, at int) int {
 	return len(strings.TrimSuffix(text[:at], " "))
 }
 
-var lineBreakPattern = regexp.MustCompile(`\s*\n[\s>]*`)
+var lineBreakPattern = lazyregexp.New(`\s*\n[\s>]*`)
 
 // RedactMatches replaces the matches that Find returned. One that spans lines gets a placeholder in each,
 // so that line numbers and quote markers stay as they are.
@@ -211,7 +214,7 @@ func RedactMatches(text string, matches []Match) string {
 	var spans []span
 	for _, m := range matches {
 		from := m.From
-		for _, gap := range findSpans(lineBreakPattern, text[m.From:m.To]) {
+		for _, gap := range findSpans(lineBreakPattern(), text[m.From:m.To]) {
 			spans = append(spans, span{from, m.From + gap.from})
 			from = m.From + gap.to
 		}

@@ -3,22 +3,27 @@
 package mask
 
 import (
+	"bytes"
 	"slices"
-	"strings"
 )
 
-// prefiltered speeds up a filter for the person's name, without changing its results. A name has many
-// terms, and each costs a pass over the record. But a term can match only if the folded record contains
-// all its chunks, which one pass rules out for nearly all records.
+// prefiltered speeds up a filter for the person's name or address, without changing its results. A name
+// has many terms, and each costs a pass over the record. But a term can match only if the folded record
+// contains all its chunks, which one pass rules out for nearly all records.
 func (p Person) prefiltered(filter func(data []byte) bool) func(data []byte) bool {
-	if p.Name == "" {
+	if p.Name == "" && p.Email == "" { // a number's chunks are digits, which rule out little
 		return filter
 	}
 
 	required := p.foldedChunks()
 	return func(data []byte) bool {
-		folded := foldPhrase(string(data))
-		isMissing := func(chunk string) bool { return !strings.Contains(folded, chunk) }
+		// This is foldPhrase, without allocations for most records.
+		folded := appendFolded(make([]byte, 0, 1024), data)
+		if bytes.Contains(folded, []byte("’")) {
+			folded = bytes.ReplaceAll(folded, []byte("’"), []byte("'"))
+		}
+
+		isMissing := func(chunk string) bool { return !bytes.Contains(folded, []byte(chunk)) }
 		hasAll := func(chunks []string) bool { return !slices.ContainsFunc(chunks, isMissing) }
 		return slices.ContainsFunc(required, hasAll) && filter(data)
 	}

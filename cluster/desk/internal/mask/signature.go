@@ -3,20 +3,21 @@
 package mask
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 var (
 	// sentenceBreak matches the end of a line or sentence, after which a signature can start.
-	sentenceBreak = regexp.MustCompile(`(?:\n|[.!?؟]\s|[。！？])\s*`)
+	sentenceBreak = lazyregexp.New(`(?:\n|[.!?؟]\s|[。！？])\s*`)
 	// signatureMarker matches a separator line or the footer of a mail app.
-	signatureMarker = regexp.MustCompile(`^(?:[-_=*]{2,}\s*\n|Sent from my |Get Outlook for )`)
+	signatureMarker = lazyregexp.New(`^(?:[-_=*]{2,}\s*\n|Sent from my |Get Outlook for )`)
 	// closingPhrases matches one or more phrases such as "Many thanks" and "Kind regards".
-	closingPhrases = regexp.MustCompile(`(?i)^(?:(?:` +
+	closingPhrases = lazyregexp.New(`(?i)^(?:(?:` +
 		`(?:(?:with|and|kind|kindest|best|warm|many) )*(?:regards|wishes|thanks|thank you)` +
 		`(?: (?:so much|very much|a lot|again|in advance|for (?:your|any|the) \pL+))*|` +
 		`(?:yours )?(?:sincerely|faithfully|truly)|yours|(?:all the )?best|cheers|respectfully|thx|` +
@@ -35,7 +36,7 @@ const (
 // WithoutSignature cuts a message at its signature: a separator, a closing phrase that is followed by
 // a name or by nothing, or a line that is one of the given names. Apply does not use it.
 func WithoutSignature(text string, names []string) string {
-	for _, at := range sentenceBreak.FindAllStringIndex(text, -1) {
+	for _, at := range sentenceBreak().FindAllStringIndex(text, -1) {
 		body := strings.TrimSpace(text[:at[1]])
 		if len(body) >= minBodyBytes && startsSignature(body, text[at[1]:], names) {
 			return body
@@ -46,14 +47,14 @@ func WithoutSignature(text string, names []string) string {
 
 // startsSignature reports whether rest, which follows body, is a signature.
 func startsSignature(body, rest string, names []string) bool {
-	if signatureMarker.MatchString(rest) {
+	if signatureMarker().MatchString(rest) {
 		return true
 	}
 	if strings.Contains(rest, "?") && !strings.Contains(body, "?") { // the question is yet to come
 		return false
 	}
 
-	closing := closingPhrases.FindString(rest)
+	closing := closingPhrases().FindString(rest)
 	line, _, _ := strings.Cut(rest[len(closing):], "\n")
 	line = strings.TrimSpace(line)
 	isKnown := func(name string) bool { return name != "" && strings.EqualFold(name, line) }

@@ -44,6 +44,8 @@ type EraseTally struct {
 	Delivered uint64 `json:"delivered"` // emails already delivered to other servers
 	Files     uint64 `json:"files"`
 	Mentions  uint64 `json:"mentions"` // other people's records that mention the person
+
+	EmailRules uint64 `json:"email_rules,omitempty"` // those that name the person's address
 }
 
 // ErasePreview counts what an erasure would delete.

@@ -7,6 +7,7 @@ import (
 	"context"
 	"crypto/rand"
 	"errors"
+	"io"
 	"slices"
 	"strings"
 	"time"
@@ -99,10 +100,10 @@ func CheckImportSize(kind desk.ImportKind, size int64) error {
 	return sheet.TableKind{Bytes: MaxImportSize(kind), Large: advice}.CheckSize(size)
 }
 
-// file returns the data as a file to import.
-func (a ImportArgs) file(data []byte) *importer.File {
+// file returns the body as a file to import.
+func (a ImportArgs) file(body io.Reader) *importer.File {
 	f := &importer.File{
-		Body:         bytes.NewBuffer(data),
+		Body:         body,
 		Table:        a.Table,
 		CopyPictures: a.CopyPictures,
 		Library:      strings.ToLower(a.Library),
@@ -158,16 +159,20 @@ const maxRemarkBytes = 128 << 10
 
 // importFile imports an uploaded file.
 func (s *Server) importFile(ctx context.Context, a ImportArgs, report jobs.Reporter) (r ImportResult, err error) {
-	data, err := s.uploads.take(a.Upload)
+	body, err := s.uploads.take(a.Upload)
 	if err != nil {
 		return r, err
 	}
+	defer func() { _ = body.Close() }()
 
 	report("read the file", 0, 0)
 	d := s.adminImporter()
-	f := a.file(data)
+	f := a.file(body)
 	if a.Kind == desk.ImportedChats && !a.Try { // the leader imports it in the background
-		f.File, _, err = s.Store.Files.Put(ctx, bytes.NewReader(data), MaxImportSize(a.Kind))
+		f.File, _, err = s.Store.Files.Put(ctx, body, MaxImportSize(a.Kind))
+		if err == nil {
+			_, err = body.Seek(0, io.SeekStart)
+		}
 		if err != nil {
 			return r, err
 		}
@@ -198,6 +203,10 @@ func (s *Server) importFile(ctx context.Context, a ImportArgs, report jobs.Repor
 		return failedImport(p, err)
 	}
 	if a.Kind == desk.ImportedChats {
+		if err := p.ReleaseFile(); err != nil {
+			return r, err
+		}
+
 		var i *desk.Import
 		i, err = s.awaitImport(ctx, f.ID, report)
 		if err != nil {
@@ -289,7 +298,7 @@ func Import(
 	err = uploadFile(ctx, dir, a.Upload, file, report)
 	// A dry run for patrons works without a node, and treats every patron as new.
 	if errors.Is(err, ctl.ErrNotRunning) && a.Try && a.Kind == desk.ImportedPatrons {
-		p, err := (&importer.Importer{}).Plan(ctx, a.Kind, a.file(bytes.Clone(file)))
+		p, err := (&importer.Importer{}).Plan(ctx, a.Kind, a.file(bytes.NewReader(file)))
 		return importResult(p), err
 	}
 	if err != nil {

@@ -20,7 +20,7 @@ type SampleForwardArgs struct {
 
 func (s *Server) isDemo() bool { return s.Mail.Captured() && !s.Mail.IsMailStalled() }
 
-// addSampleForward forwards a patron's newest ticket, and files the team's reply. It acts as a staff
+// addSampleForward forwards a patron's newest ticket, and files the team's reply, if any. It acts as a staff
 // member and makes up an email, so only the demo accepts it.
 func (s *Server) addSampleForward(ctx context.Context, a SampleForwardArgs) (desk.Result, error) {
 	if !s.isDemo() {
@@ -50,8 +50,8 @@ func (s *Server) addSampleForward(ctx context.Context, a SampleForwardArgs) (des
 
 	forward.Ticket = ticket.Number
 	sent, err := s.Store.Do(ctx, desk.Request{Actor: staff, Command: forward})
-	if err != nil {
-		return desk.Result{}, err
+	if err != nil || a.TeamReply == "" {
+		return sent, err
 	}
 
 	return s.Store.Do(ctx, desk.Request{Actor: s.Store.Actor(), Command: &desk.IngestMail{

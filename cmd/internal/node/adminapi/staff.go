@@ -110,6 +110,9 @@ func (s *Server) listStaff(r desk.Reader, _ struct{}) ([]StaffResult, error) {
 		row := StaffResult{Account: p.Account, Name: p.Name, Role: p.Role.String(), Departments: p.Departments}
 		row.CannotSignIn = !r.CanSignIn(p.Account, issuers)
 		reach := r.Availability(p.Account, now)
+		if duty, _, err := r.Duty(p.Account, now); err == nil && duty == desk.DutyOff {
+			reach = desk.Unavailable
+		}
 		row.State = [...]string{desk.Unavailable: "offline", desk.Away: "away", desk.Available: "available"}[reach]
 		if p.Disabled {
 			row.State = "disabled"

@@ -4,23 +4,25 @@ package adminapi
 
 import (
 	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
 	"sync"
 	"time"
 
 	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/node/jobs"
+	"refdesk/gateway/ops/importer"
 )
 
 // UploadPart is one chunk of a file to import.
 type UploadPart struct {
 	Upload string // upload ID, chosen by the client
 	At     int    // byte offset; 0 starts a new upload
-	Size   int    // total file size, or 0 if unknown
+	Size   int    // total file size, or 0 if unknown; nodes of 0.16.0 preallocate it
 	Data   []byte
 }
-
-// maxPrealloc limits the bytes allocated up front for an upload.
-const maxPrealloc = 128 << 20
 
 // partSize is the size of a part in bytes.
 const partSize = 40 << 10
@@ -28,16 +30,25 @@ const partSize = 40 << 10
 // maxUploads limits concurrent uploads.
 const maxUploads = 8
 
-// uploadSet reassembles files sent over the admin socket. An upload expires a minute after its last
-// chunk.
+// uploadSet reassembles files sent over the admin socket. It keeps them on disk, so that imports take no
+// memory while they wait to be read. An upload expires a minute after its last chunk.
 type uploadSet struct {
 	mu    sync.Mutex
 	files map[string]*partialUpload
 }
 
 type partialUpload struct {
-	data   []byte
+	file   *os.File
+	size   int
 	expiry *time.Timer
+}
+
+// body returns the file from its start. Closing it frees the disk space.
+func (f *partialUpload) body() (*importer.Body, error) {
+	if _, err := f.file.Seek(0, io.SeekStart); err != nil {
+		return nil, errors.Join(err, f.file.Close())
+	}
+	return &importer.Body{ReadSeekCloser: f.file, Size: int64(f.size)}, nil
 }
 
 var (
@@ -60,24 +71,38 @@ func (u *uploadSet) add(p UploadPart) error {
 		if u.files == nil {
 			u.files = map[string]*partialUpload{}
 		}
-		f = &partialUpload{
-			data:   make([]byte, 0, max(0, min(p.Size, maxPrealloc))),
-			expiry: time.AfterFunc(jobs.Lease, func() { _, _ = u.take(p.Upload) }),
+
+		file, err := os.CreateTemp("", "import")
+		if err != nil {
+			return fmt.Errorf("store the file: %w", err)
 		}
+		_ = os.Remove(file.Name()) // if this fails, the next start removes it
+
+		f = &partialUpload{file: file, expiry: time.AfterFunc(jobs.Lease, func() { u.discard(p.Upload) })}
 		u.files[p.Upload] = f
 	}
 
-	if f == nil || p.At != len(f.data) {
+	if f == nil || p.At != f.size {
 		return errUploadLost
 	}
 
-	f.data = append(f.data, p.Data...)
+	n, err := f.file.Write(p.Data)
+	f.size += n
 	f.expiry.Reset(jobs.Lease)
+	if err != nil {
+		return fmt.Errorf("store the file: %w", err)
+	}
 	return nil
 }
 
-// take removes an upload and returns its content.
-func (u *uploadSet) take(name string) ([]byte, error) {
+func (u *uploadSet) discard(name string) {
+	if body, err := u.take(name); err == nil {
+		_ = body.Close()
+	}
+}
+
+// take removes an upload and returns its content, which the caller must close.
+func (u *uploadSet) take(name string) (*importer.Body, error) {
 	u.mu.Lock()
 	defer u.mu.Unlock()
 
@@ -88,7 +113,7 @@ func (u *uploadSet) take(name string) ([]byte, error) {
 
 	delete(u.files, name)
 	f.expiry.Stop()
-	return f.data, nil
+	return f.body()
 }
 
 func (s *Server) receiveChunk(_ context.Context, p UploadPart) (any, error) {

@@ -3,6 +3,7 @@
 package adminapi
 
 import (
+	"io"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -22,11 +23,20 @@ func TestAdminUpload(t *testing.T) {
 			}
 		}
 
+		take := func(upload string) ([]byte, error) {
+			body, err := a.take(upload)
+			if err != nil {
+				return nil, err
+			}
+			defer body.Close()
+			return io.ReadAll(body)
+		}
+
 		add("one", 3, "def", false)
 		add("one", 0, "abc", true)
 		add("one", 3, "def", true)
 		add("one", 3, "def", false)
-		if data, err := a.take("one"); string(data) != "abcdef" || err != nil {
+		if data, err := take("one"); string(data) != "abcdef" || err != nil {
 			t.Errorf("got %q, %v, want abcdef", data, err)
 		}
 		if _, err := a.take("one"); err == nil {
@@ -36,7 +46,7 @@ func TestAdminUpload(t *testing.T) {
 		add("two", 0, "abc", true)
 		add("three", 0, "x", true)
 		add("two", 3, "def", true)
-		if data, err := a.take("two"); string(data) != "abcdef" || err != nil {
+		if data, err := take("two"); string(data) != "abcdef" || err != nil {
 			t.Errorf("beside another file: %q, %v", data, err)
 		}
 

@@ -19,6 +19,7 @@ import (
 	"github.com/emersion/go-smtp"
 
 	"refdesk/bridge/mail"
+	"refdesk/bridge/mail/mimeparse"
 	"refdesk/cluster/desk/locale"
 	"refdesk/gateway/web/staff/tickets"
 )
@@ -58,8 +59,8 @@ func (p DemoPatron) compose(email tickets.DemoEmail) ([]byte, error) {
 	}
 
 	d := mail.Draft{
-		From:      mail.Address{Name: email.Name, Addr: email.Address},
-		To:        []mail.Address{{Addr: p.To}},
+		From:      mimeparse.Address{Name: email.Name, Addr: email.Address},
+		To:        []mimeparse.Address{{Addr: p.To}},
 		Subject:   email.Subject,
 		Date:      time.Now(),
 		MessageID: "<" + rand.Text() + "@mail.example>",

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"refdesk/bridge/mail"
+	"refdesk/bridge/mail/mimeparse"
 	"refdesk/cluster/desk"
 	"refdesk/gateway/web/staff/tickets"
 )
@@ -52,7 +53,7 @@ func HTMLPart(ctx context.Context, raw []byte, picture func(name string) string)
 
 // mailView renders an email for display. parent is the 1-based number of the attachment that holds
 // a forwarded message, or 0 for the outer message.
-func mailView(m *mail.Message, files []mail.Attachment, parent int, picture func(file int) string) tickets.MailView {
+func mailView(m *mail.Message, files []mimeparse.Attachment, parent int, picture func(file int) string) tickets.MailView {
 	page := m.SafeHTML(func(id string) string {
 		for i, a := range files {
 			if a.In == parent && strings.EqualFold(a.ContentID, id) {
@@ -81,7 +82,7 @@ func mailView(m *mail.Message, files []mail.Attachment, parent int, picture func
 // maxShownAddresses limits how many addresses a header field shows.
 const maxShownAddresses = 30
 
-func formatField(all []mail.Address) string {
+func formatField(all []mimeparse.Address) string {
 	if len(all) > maxShownAddresses {
 		return FormatAddresses(all[:maxShownAddresses]) + ", …"
 	}
@@ -89,7 +90,7 @@ func formatField(all []mail.Address) string {
 }
 
 // FormatAddresses returns the addresses as a comma-separated list.
-func FormatAddresses(all []mail.Address) string {
+func FormatAddresses(all []mimeparse.Address) string {
 	var names []string
 	for _, a := range all {
 		names = append(names, a.String())

@@ -30,11 +30,13 @@ func measureIdle(s server, sc scale, f results) error {
 	return measureStorm(s, sc, keepFirst(append(all, more...), stormed), nil, m, f)
 }
 
-// waitIdle waits until the server uses under 10% of a core for sc.settle, giving up after four
-// tries. It returns the anonymous RSS in KiB, because file-backed pages vary independently of the
-// connections.
+const idleTimeout = 24 * time.Second
+
+// waitIdle waits until the server uses under 10% of a core for sc.settle, giving up after
+// idleTimeout. It returns the anonymous RSS in KiB, because file-backed pages vary independently of
+// the connections.
 func waitIdle(s server, sc scale) int {
-	for range 4 {
+	for end := time.Now().Add(idleTimeout); time.Now().Before(end); {
 		before := sum(cpuTimes(s.pids()))
 		time.Sleep(sc.settle)
 		if sum(cpuTimes(s.pids()))-before < sc.settle/10 {

@@ -63,6 +63,11 @@ func run() (err error) {
 		sc.maxRounds = o.rounds
 	}
 
+	// A value that speeds up builds must not give the nodes a larger heap.
+	if err := os.Unsetenv("GOGC"); err != nil {
+		return err
+	}
+
 	selected, err := parseParts(o.parts)
 	if err != nil {
 		return err
@@ -83,7 +88,9 @@ func run() (err error) {
 	defer stop()
 	context.AfterFunc(ctx, stop) // a second signal exits immediately
 
+	source := filepath.Base(o.binary)
 	if o.binary == "" {
+		source = workingTree()
 		fmt.Fprintln(os.Stderr, "building refdesk")
 		o.binary = filepath.Join(dir, "refdesk")
 		if err := compat.Compile(".", "refdesk/cmd/refdesk", o.binary); err != nil {
@@ -110,6 +117,7 @@ func run() (err error) {
 	}
 
 	r := runner{table: newTable(sc, servers), parts: selected, document: o.document, progress: os.Stderr}
+	r.table.build = fmt.Sprintf("%s (%s)", source, goVersion(o.binary))
 	r.run(ctx)
 	r.table.print(os.Stdout)
 	return errors.Join(r.errs...)

@@ -35,7 +35,7 @@ type scale struct {
 // minRounds is the fewest rounds whose median ignores one disturbed round.
 const minRounds = 3
 
-// full returns the default scale. A repeat round takes about two minutes.
+// full returns the default scale. A repeat round takes about three minutes.
 func full() scale {
 	return scale{
 		budget: 10 * time.Minute, maxRounds: 7,
@@ -74,7 +74,12 @@ func (f results) addPhase(prefix string, l phaseResult) {
 func ms(d time.Duration) float64 { return float64(d.Microseconds()) / 1000 }
 
 // meanRSS returns the resident memory per process, in MiB.
-func meanRSS(s server) float64 { return float64(resident(s.pids())) / float64(len(s.pids())) / 1024 }
+func meanRSS(s server) float64 { return meanMemory(s, "VmRSS:") }
+
+// meanMemory returns a field of /proc/PID/status per process, in MiB.
+func meanMemory(s server, field string) float64 {
+	return float64(memoryOf(s.pids(), field)) / float64(len(s.pids())) / 1024
+}
 
 // measureRound runs the selected parts out of messages, logins and kill. A failure in one does not
 // skip the others.
@@ -115,26 +120,17 @@ func measureMessages(s server, m *meter, senders []*sender, sc scale, prefix str
 	}
 
 	f.addPhase(prefix+"calm", calm)
-	before, err := allocations(s)
+	flood, err := measureFlood(s, m, senders, sc, prefix, f)
 	if err != nil {
 		return err
 	}
 
-	flood, err := m.flood(senders, sc.floodPhase, s.pids())
-	if err != nil {
-		return err
+	if d, ok := s.(*desk); ok {
+		if err := d.renewChats(); err != nil {
+			return err
+		}
+		waitIdle(s, sc)
 	}
-
-	f.addPhase(prefix+"flood", flood)
-	f[prefix+"flood rss"] = meanRSS(s)
-
-	waitIdle(s, sc) // let followers and search indexes catch up
-	after, err := allocations(s)
-	if err != nil {
-		return err
-	}
-
-	f[prefix+"flood allocations"] = (after - before) / float64(flood.received)
 	if flood.rate < highRate*1.1 {
 		return nil // the server cannot sustain highRate
 	}
@@ -146,6 +142,43 @@ func measureMessages(s server, m *meter, senders []*sender, sc scale, prefix str
 
 	f.addPhase(prefix+"busy", busy)
 	return nil
+}
+
+// measureFlood runs the saturation phase. Its CPU time and allocations include the work that follows:
+// a desk's chats are ended, because it indexes their messages only then.
+func measureFlood(s server, m *meter, senders []*sender, sc scale, prefix string, f results) (phaseResult, error) {
+	allocsBefore, err := allocations(s)
+	if err != nil {
+		return phaseResult{}, err
+	}
+
+	cpuBefore := sum(cpuTimes(s.pids()))
+	flood, err := m.flood(senders, sc.floodPhase, s.pids())
+	if err != nil {
+		return flood, err
+	}
+
+	f[prefix+"flood rate"] = flood.rate
+	f[prefix+"flood rss"] = meanRSS(s)
+	if d, ok := s.(*desk); ok {
+		if err := d.endChats(); err != nil {
+			return flood, err
+		}
+	}
+
+	waitIdle(s, sc) // let followers and search indexes catch up
+	cpu := sum(cpuTimes(s.pids())) - cpuBefore
+	f[prefix+"flood cpu"] = flood.msPerMessage(cpu)
+	f[prefix+"flood later cpu"] = flood.msPerMessage(cpu - sum(flood.cpu))
+	f[prefix+"flood peak"] = meanMemory(s, "VmHWM:")
+
+	allocsAfter, err := allocations(s)
+	if err != nil {
+		return flood, err
+	}
+
+	f[prefix+"flood allocations"] = (allocsAfter - allocsBefore) / float64(flood.received)
+	return flood, nil
 }
 
 // measureLogins measures the rate and CPU cost of XMPP logins.

@@ -19,6 +19,8 @@ import (
 	"time"
 
 	"github.com/coder/websocket"
+
+	"refdesk/cluster/lib/lifetime"
 )
 
 // patron is a client of the widget API with one open chat.
@@ -27,32 +29,34 @@ type patron struct {
 	base        string // URL of their node
 	token, chat string
 	m           *meter
-	conn        net.Conn // the WebSocket's TCP connection
+	conn        net.Conn      // the WebSocket's TCP connection
+	operator    *client       // claims and closes the chat
+	closed      lifetime.Flag // the chat was closed
 }
 
-// openChat asks the first question over HTTP.
-func openChat(base string, m *meter) (*patron, error) {
+// openChat asks the first question of a new chat over HTTP.
+func (p *patron) openChat() error {
 	var secret [32]byte
 	rand.Read(secret[:])
-	p := &patron{base: base, token: base64.RawURLEncoding.EncodeToString(secret[:]), m: m}
+	p.token = base64.RawURLEncoding.EncodeToString(secret[:])
 	body, err := json.Marshal(map[string]string{"id": messageID(0), "token": p.token, "department": "reference", "question": "How many books can I borrow?"})
 	if err != nil {
-		return nil, err
+		return err
 	}
 
 	for end := time.Now().Add(stepTimeout); ; time.Sleep(100 * time.Millisecond) {
-		status, output, err := readResponse(http.Post(base+"/api/v1/chats", "application/json", bytes.NewReader(body)))
+		status, output, err := readResponse(http.Post(p.base+"/api/v1/chats", "application/json", bytes.NewReader(body)))
 		if status == http.StatusServiceUnavailable && time.Now().Before(end) {
 			continue // the request is idempotent
 		}
 		if err != nil || status >= 300 {
-			return nil, fmt.Errorf("open a chat: %d %s %w", status, output, err)
+			return fmt.Errorf("open a chat: %d %s %w", status, output, err)
 		}
 
 		var got struct{ Chat string }
 		err = json.Unmarshal(output, &got)
 		p.chat = got.Chat
-		return p, err
+		return err
 	}
 }
 
@@ -73,6 +77,8 @@ func (p *patron) connect() error {
 	return p.open(ctx, p.base+"/api/v1/chats/"+p.chat+"/socket", options, `{"type":"auth","token":"`+p.token+`"}`, func(frame []byte) {
 		if bytes.Contains(frame, []byte(`"type":"ack"`)) {
 			p.m.ack(numberOf(frame))
+		} else if bytes.Contains(frame, []byte(`"kind":"closed"`)) {
+			p.closed.Set()
 		}
 	})
 }

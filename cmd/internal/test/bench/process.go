@@ -33,9 +33,6 @@ func sum[T time.Duration | float64](list []T) (all T) {
 	return all
 }
 
-// resident returns the memory of all processes together, in KiB.
-func resident(pids []int) int { return memoryOf(pids, "VmRSS:") }
-
 // memoryOf sums a field of /proc/PID/status, in KiB.
 func memoryOf(pids []int, kind string) (all int) {
 	for _, pid := range pids {

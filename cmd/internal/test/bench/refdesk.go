@@ -18,6 +18,7 @@ import (
 	"syscall"
 	"time"
 
+	"refdesk/cluster/lib/lifetime"
 	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/demo"
 	"refdesk/cmd/internal/node/health"
@@ -263,24 +264,72 @@ func (d *desk) operators(first, n int, where func(int) demo.Member, m *meter) ([
 // openChats opens n chats, lets the staff claim them round-robin, and connects the patrons.
 func (d *desk) openChats(n int, staff []*client, where func(int) demo.Member, m *meter) ([]*patron, error) {
 	out := make([]*patron, n)
-	return out, parallel(n, 32, func(i int) (err error) {
-		out[i], err = openChat(where(i).HTTP, m)
-		if err != nil {
-			return err
-		}
+	return out, parallel(n, 32, func(i int) error {
+		out[i] = &patron{base: where(i).HTTP, m: m, operator: staff[i%len(staff)], closed: lifetime.NewFlag()}
+		return d.beginChat(out[i])
+	})
+}
 
-		owner := staff[i%len(staff)]
-		claimed := owner.expect("c" + out[i].chat + "@" + d.demo.ChatDomain)
-		if err := owner.post("<message type='chat' to='desk@"+d.demo.ChatDomain+"'><body>"+out[i].chat+"</body></message>", 0); err != nil {
-			return err
+// beginChat opens a chat, lets the patron's operator claim it, and connects the patron.
+func (d *desk) beginChat(p *patron) error {
+	if err := p.openChat(); err != nil {
+		return err
+	}
+
+	claimed := p.operator.expect("c" + p.chat + "@" + d.demo.ChatDomain)
+	if err := d.tell(p.operator, "desk", p.chat); err != nil {
+		return err
+	}
+
+	select {
+	case <-claimed:
+		return p.reconnect()
+	case <-time.After(stepTimeout):
+		return fmt.Errorf("chat %s was not claimed within %s", p.chat, stepTimeout)
+	}
+}
+
+// tell sends an operator's text to the bot or a chat, given by the local part of its JID.
+func (d *desk) tell(operator *client, to, text string) error {
+	return operator.post("<message type='chat' to='"+to+"@"+d.demo.ChatDomain+"'><body>"+text+"</body></message>", 0)
+}
+
+// indexDelay is the longest that a node waits before it starts to index a closed chat: maxBatchDelay
+// and minBatchDelay in package search, rounded up.
+const indexDelay = 11 * time.Second
+
+// senders returns the patrons that connectSenders connected last.
+func (d *desk) senders() []*patron { return d.patrons[len(d.patrons)-senderCount:] }
+
+// endChats answers and closes the senders' chats, and waits until the nodes have begun to index them.
+func (d *desk) endChats() error {
+	err := parallel(senderCount, 32, func(i int) error {
+		p := d.senders()[i]
+		for _, text := range []string{"Ten, for four weeks.", "!close! other"} { // an unanswered chat would be missed
+			if err := d.tell(p.operator, "c"+p.chat, text); err != nil {
+				return err
+			}
 		}
 
 		select {
-		case <-claimed:
+		case <-p.closed:
+			return nil
 		case <-time.After(stepTimeout):
-			return fmt.Errorf("chat %s was not claimed within %s", out[i].chat, stepTimeout)
+			return fmt.Errorf("chat %s was not closed within %s", p.chat, stepTimeout)
 		}
-		return out[i].reconnect()
+	})
+	if err == nil {
+		time.Sleep(indexDelay)
+	}
+	return err
+}
+
+// renewChats gives each sender a new chat, after endChats.
+func (d *desk) renewChats() error {
+	return parallel(senderCount, 32, func(i int) error {
+		p := d.senders()[i]
+		p.close()
+		return d.beginChat(p)
 	})
 }
 

@@ -33,7 +33,7 @@ func parseParts(list string) (parts, error) {
 
 // A server is terminated if one step takes this long, which unblocks its clients.
 const (
-	roundTimeout = 2 * time.Minute
+	roundTimeout = 3 * time.Minute
 	longTimeout  = 5 * time.Minute // for setup and the crowd and shift parts
 )
 

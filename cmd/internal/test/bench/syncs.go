@@ -5,8 +5,10 @@ package main
 import (
 	"bytes"
 	"database/sql"
+	"encoding/binary"
 	"fmt"
 	"io"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"strconv"
@@ -109,7 +111,8 @@ func callsIn(trace string) (log, other int) {
 	return log, other
 }
 
-// appliedIndex reads the applied index from the leader's database.
+// appliedIndex reads the applied index from the leader's database, or from the record of its
+// pending changes.
 func (d *desk) appliedIndex() (n int, err error) {
 	path := filepath.Join(d.runDir(), d.member(0).ID, "data", "desk.db")
 	db, err := sql.Open("sqlite", "file:"+path+"?mode=ro")
@@ -120,6 +123,10 @@ func (d *desk) appliedIndex() (n int, err error) {
 
 	if err := db.QueryRow("SELECT idx FROM applied").Scan(&n); err != nil {
 		return 0, fmt.Errorf("read how far the leader has applied: %w", err)
+	}
+
+	if reached, _ := os.ReadFile(filepath.Join(filepath.Dir(path), "reached")); len(reached) >= 8 { // see store.ReachedFile
+		n = max(n, int(binary.BigEndian.Uint64(reached)))
 	}
 	return n, nil
 }

@@ -24,6 +24,7 @@ import (
 type table struct {
 	sc      scale
 	began   time.Time
+	build   string // identifies the measured binary
 	servers []server
 	samples map[sampleKey][]float64
 	rounds  int      // largest number of samples of any result
@@ -84,8 +85,10 @@ type column struct {
 var saturationColumns = []column{
 	{"Messages/s", 0, []string{"flood rate"}},
 	{"CPU per message (ms)", 2, []string{"flood cpu"}},
+	{"Of which after the load (ms)", 2, []string{"flood later cpu"}},
 	{"Allocations per message", 0, []string{"flood allocations"}},
 	{"RSS per process (MiB)", 0, []string{"flood rss"}},
+	{"Peak RSS (MiB)", 0, []string{"flood peak"}},
 }
 
 // steadyColumns are measured for each placement too, at fixed rates.
@@ -151,8 +154,8 @@ func (t *table) print(w io.Writer) {
 	t.printGrid(w, serverRows, serverColumns)
 	t.printRatios(w)
 
-	fmt.Fprintf(w, "Measured on %s with %d CPUs (%s/%s). Duration: %.0f min. Rounds: %d.\n",
-		t.began.Format(time.DateOnly), runtime.NumCPU(), runtime.GOOS, runtime.GOARCH,
+	fmt.Fprintf(w, "Measured %s on %s with %d CPUs (%s, %s/%s). Duration: %.0f min. Rounds: %d.\n",
+		t.build, t.began.Format(time.DateOnly), runtime.NumCPU(), cpuModel(), runtime.GOOS, runtime.GOARCH,
 		time.Since(t.began).Minutes(), t.rounds)
 	if len(t.failed) > 0 {
 		fmt.Fprintf(w, "Failed steps: %s.\n", strings.Join(t.failed, "; "))

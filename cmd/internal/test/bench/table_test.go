@@ -33,8 +33,10 @@ func TestRatiosUseBestDurablePeer(t *testing.T) {
 		}
 	}
 
+	report.build = "commit 1234567 (go1.27)"
 	var got strings.Builder
 	report.print(&got)
+	assertContains(t, got.String(), "Measured commit 1234567 (go1.27) on ", cpuModel())
 	assertContains(t, got.String(), "(ejabberd SQLite)", "- one node: 10.0\n", "- three nodes: 4.5\n", "Rounds: 3.")
 	assertContains(t, padding.ReplaceAllString(got.String(), " "), "| 2,000 (100–2,100) |", "| 150 |")
 }

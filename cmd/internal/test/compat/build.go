@@ -87,7 +87,7 @@ func Unpack(repository, commit, dir string) (string, error) {
 	return source, substituteRaft(source)
 }
 
-// substituteRaft replaces hashicorp/raft v1.8.0, which releases up to 0.4.0 require, with the
+// substituteRaft replaces hashicorp/raft v1.8.0, which the oldest releases require, with the
 // version that the project uses. It edits go.mod before any module is resolved, so v1.8.0 is
 // never downloaded.
 func substituteRaft(source string) error {

@@ -3,6 +3,7 @@
 package desksim
 
 import (
+	"cmp"
 	"time"
 
 	"refdesk/cluster/desk"
@@ -51,11 +52,12 @@ func (s *simulation) drainQueues() {
 func isOpenChat(c *desk.Chat) bool { return c.State == desk.Waiting || c.State == desk.Claimed }
 
 // outliveRetention lets every retention period end. Tickets that wait for the patron are left to close
-// automatically.
+// automatically. Email rules are settings, which never expire, so an admin removes them.
 func (s *simulation) outliveRetention() {
-	for _, stored := range matching(s, func(d *desk.Department) bool { return d.CloseAfter == 0 }) {
+	for _, stored := range matching(s, func(d *desk.Department) bool { return d.CloseAfter == 0 || len(d.EmailRules) > 0 }) {
 		d := *stored
-		d.SetCloseAfter(desk.DefaultCloseAfter)
+		d.SetCloseAfter(cmp.Or(d.CloseAfter, desk.DefaultCloseAfter))
+		d.EmailRules = nil
 		s.do(cliActor, &desk.SetDepartment{Department: d})
 	}
 

@@ -58,7 +58,7 @@ func (s *simulation) accountGenerators() []generator {
 		{1, byStaff, func() desk.Command { return &desk.SetStaffMail{Account: s.account, On: s.flip()} }},
 
 		{1, byStaff, func() desk.Command {
-			return &desk.SetStaffProfile{Account: s.account, PublicName: s.id(), Signature: maybe(s, "Your library")}
+			return &desk.SetStaffProfile{Account: s.account, PublicName: s.id(), Signature: maybe(s, "Your library"), Askable: s.chance(80)}
 		}},
 
 		// Credentials

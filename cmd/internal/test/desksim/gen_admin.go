@@ -253,6 +253,7 @@ func (s *simulation) webhook() desk.Webhook {
 		desk.TicketOpenedType,
 		desk.TicketAnsweredType,
 		desk.TicketClosedType,
+		desk.HelpRequestedType,
 		desk.WebhookAlert,
 	}
 	return desk.Webhook{
@@ -313,6 +314,12 @@ func (s *simulation) integrationGenerators() []generator {
 		}},
 
 		{2, byAdmin, func() desk.Command { return &desk.AddWebhook{Webhook: s.webhook()} }},
+		{2, byStaff, func() desk.Command {
+			return oneOf(s,
+				&desk.RequestHelp{},
+				&desk.RequestHelp{Chat: optional[desk.Chat](s, nil).Number},
+				&desk.RequestHelp{Ticket: optional[desk.Ticket](s, nil).Number})
+		}},
 		{1, byAdmin, func() desk.Command { return &desk.RemoveWebhook{ID: s.id()} }},
 		{1, byAdmin, func() desk.Command { return &desk.SendTestWebhook{ID: s.id()} }},
 		{1, byNode, func() desk.Command { return &desk.ConfigureWebhooks{Webhooks: someOf(s, s.webhook())} }},

@@ -100,6 +100,7 @@ func (s *simulation) patronGenerators() []generator {
 				PageTitle:   maybe(s, s.subject()),
 				Node:        s.node(),
 				NoStore:     s.chance(8),
+				Staff:       maybe(s, s.targetAccount()),
 			}
 			open.Danger = suggestsDanger(open.Question)
 			return open
@@ -293,7 +294,7 @@ func (s *simulation) handoverGenerators() []generator {
 		}},
 		{5, byLead, func() desk.Command { return &desk.AnswerHelpCall{Chat: pickAny[desk.UrgentChat](s).Chat} }},
 		{1, byLead, func() desk.Command { return &desk.ResolveUrgent{Chat: pickAny[desk.UrgentChat](s).Chat} }},
-		{1, byNode, func() desk.Command {
+		{8, byNode, func() desk.Command {
 			return &desk.ReportHelpCall{
 				Chat:      pickAny[desk.UrgentChat](s).Chat,
 				Recipient: desk.HelpRecipient{Staff: maybe(s, s.account), By: "mail"},
@@ -305,7 +306,7 @@ func (s *simulation) handoverGenerators() []generator {
 func (s *simulation) closingGenerators() []generator {
 	return []generator{
 		{2, byStaff, func() desk.Command {
-			return &desk.TagChat{Chat: s.chat(), Tags: s.tags(), Fields: s.customFields()}
+			return &desk.TagChat{Chat: s.chat(), Tags: s.tags(), Fields: s.customFields(), FromReply: s.chance(20)}
 		}},
 		{1, byStaff, func() desk.Command {
 			chat := s.chatWhere(func(c *desk.Chat) bool { return len(c.Tags) > 0 })

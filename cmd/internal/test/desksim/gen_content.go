@@ -34,7 +34,11 @@ func (s *simulation) faq() desk.FAQ {
 }
 
 func (s *simulation) savedReply() desk.SavedReply {
-	return desk.SavedReply{Owner: maybe(s, s.account), Name: s.id(), Text: s.text(), Holding: s.flip()}
+	return desk.SavedReply{Owner: maybe(s, s.account), Name: s.id(), Text: s.text(), Holding: s.flip(), Tags: s.tags(), Status: s.savedReplyStatus()}
+}
+
+func (s *simulation) savedReplyStatus() desk.TicketState {
+	return oneOf(s, "", "", "", desk.TicketOpen, desk.TicketPending, desk.TicketClosed)
 }
 
 func (s *simulation) phrasingSource() desk.PhrasingSource {
@@ -86,6 +90,14 @@ func (s *simulation) faqGenerators() []generator {
 				s.do(cliActor, &desk.DismissPhrasing{Source: source})
 			}
 			return &desk.RestorePhrasing{Source: source}
+		}},
+		{1, byStaff, func() desk.Command {
+			size := oneOf[uint64](s, desk.MaxFile, desk.MaxReplyFile)
+			return &desk.AddFile{File: s.newID(), Hash: s.newHash(), Name: s.fileName(), Size: size, ForDraft: true}
+		}},
+		{1, byAdmin, func() desk.Command {
+			proxy := desk.LinkProxy{Prefix: "https://proxy.example/login?qurl=", Domains: someOf(s, "jstor.org", "doi.org")}
+			return &desk.SetLinkProxy{Library: oneOf(s, "", "north", "south"), Proxy: maybe(s, proxy)}
 		}},
 		{1, byLead, func() desk.Command { return &desk.SetSynonyms{Text: maybe(s, "renew, extend")} }},
 		{2, byStaff, func() desk.Command { return &desk.SetSavedReply{SavedReply: s.savedReply()} }},

@@ -85,6 +85,7 @@ func (s *simulation) incoming() *desk.IngestMail {
 
 		Addressees:   maybe(s, []string{s.department(), s.department()}),
 		MarkedAsSpam: s.chance(5),
+		KeepOpen:     s.chance(10),
 	}
 }
 

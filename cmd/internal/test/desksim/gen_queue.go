@@ -26,6 +26,10 @@ func (s *simulation) queueGenerators() []generator {
 			t := pick(s, func(t *desk.Ticket) bool { return t.Assignee == "" })
 			return &desk.ReportOverdue{Ticket: t.Number, Department: t.Queue(), Since: t.Since()}
 		}},
+		{3, byNode, func() desk.Command {
+			forward := pick(s, func(t *desk.Ticket) bool { return t.AwaitedSince() != 0 })
+			return &desk.ReportSilentTeam{Forward: forward.Number, Since: forward.AwaitedSince()}
+		}},
 		{4, byNode, s.sendDigest},
 	}
 }

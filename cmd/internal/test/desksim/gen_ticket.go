@@ -71,6 +71,7 @@ func (s *simulation) askQuestion() *desk.AskQuestion {
 		ExtraLines: ifUntidy(s, rarely(s, s.upTo(2)), 0),
 		Locale:     s.locale(),
 		Files:      s.mailFiles(),
+		Staff:      maybe(s, s.targetAccount()),
 	}
 	if len(question.Files) > 0 {
 		question.Blob = ifUntidy(s, s.hash(), s.newHash())
@@ -141,7 +142,7 @@ func (s *simulation) ticketGenerators() []generator {
 
 		// Drafts
 		{3, byStaff, func() desk.Command {
-			return &desk.AddDraftLine{Ticket: s.ticket(), Text: s.text(), Resend: rarely(s, s.id()), ID: s.id()}
+			return &desk.AddDraftLine{Ticket: s.ticket(), Text: s.text(), Resend: rarely(s, s.id()), ID: s.id(), State: s.savedReplyStatus()}
 		}},
 		{1, byStaff, func() desk.Command {
 			draft := s.draft()

@@ -62,6 +62,7 @@ func (s *simulation) features() []feature {
 		{30, s.mailGenerators()},
 		{25, s.smsGenerators()},
 		{30, s.departureGenerators()},
+		{20, s.emailRuleGenerators()},
 		{25, s.retentionGenerators()},
 		{20, s.erasureGenerators()},
 		{10, s.shiftGenerators()},

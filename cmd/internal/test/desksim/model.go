@@ -143,12 +143,29 @@ func (m *model) receive(o outcome) {
 
 func (m *model) receiveMail(x *desk.IngestMail, at desk.EntryRef, result string) {
 	switch {
-	case x.Kind != desk.MailHuman, result == desk.ResultVariant:
+	case x.Kind != desk.MailHuman, result == desk.ResultVariant, m.closedByRule(x, at):
 	case result != desk.ResultSpam:
 		m.addMessage(at)
 	case !m.blocks(x.Department):
 		m.add(ticketQuestion, at)
 	}
+}
+
+// closedByRule reports whether an email is in a quiet ticket, and a lead's rule allows that.
+func (m *model) closedByRule(x *desk.IngestMail, at desk.EntryRef) bool {
+	rules := m.s.storedDepartment(m.s.reader().IntakeDepartment(x.Department)).EmailRules
+	if m.blocks(x.Department) { // the email may go to another department that it names
+		for _, id := range x.Addressees {
+			rules = slices.Concat(rules, m.s.storedDepartment(m.s.reader().IntakeDepartment(id)).EmailRules)
+		}
+	}
+
+	closes := func(r desk.EmailRule) bool {
+		return r.Close && strings.EqualFold(r.Sender, x.From) && strings.Contains(strings.ToLower(x.Subject), r.Phrase)
+	}
+
+	mayClose := !x.KeepOpen && !x.PassedOn && !isHeld(m.s.storedEntry(at)) && slices.ContainsFunc(rules, closes)
+	return mayClose && m.s.storedTicket(at.Ticket).Quiet
 }
 
 // blocks reports whether a department has anything to do with a ticket that staff marked as spam.

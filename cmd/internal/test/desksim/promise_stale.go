@@ -54,12 +54,16 @@ func (p *noStaleReference) assertActive(account string, minRole desk.Role, kind 
 	}
 }
 
-// checkRoute checks where a form has sent a new ticket.
+// checkRoute checks where a form or an email rule has sent a new ticket.
 func (p *noStaleReference) checkRoute(command desk.Command, t *desk.Ticket) {
 	switch x := command.(type) {
 	case *desk.AskQuestion:
 	case *desk.SubmitTicket:
 		if x.Assignee != "" {
+			return
+		}
+	case *desk.IngestMail:
+		if len(t.FormerDepartments) == 0 && t.Assignee == "" { // no rule has acted
 			return
 		}
 	default:

@@ -112,6 +112,10 @@ func (p *undone) checkDraft(send outcome) {
 		if *x == (desk.SendDraft{Ticket: x.Ticket}) {
 			want := boxOf(draftBefore(send))
 			got := boxOf(p.s.ownDraft(send.Actor, x.Ticket))
+			if got.State != want.State { // a holding reply or an unanswered forward overrides "closed"
+				draft := draftBefore(send)
+				want.State = p.s.state.Reader(send.Actor).DraftStatus(p.s.thread(x.Ticket), draft.Text(), draft.Options)
+			}
 			if p.s.thread(x.Ticket).BySMS() { // its box has neither choice
 				want.Formatted = got.Formatted
 				want.To = got.To

@@ -73,6 +73,17 @@ var ada, zoe = people[0], people[1]
 
 // regressions are sequences that once broke a promise.
 var regressions = map[string]func(s script){
+	"undo a reply that reopened an absent colleague's ticket": func(s script) {
+		ticket := s.ask(ada)
+		s.answer(ticket, desk.TicketPending)
+		s.must(ana, &desk.SetOutOfOffice{OutOfOffice: desk.OutOfOffice{Until: s.now.Add(day)}})
+
+		lena := desk.StaffActor("lena", "")
+		reply := s.must(lena, &desk.ReplyTicket{Ticket: ticket, Text: s.text(), State: desk.TicketOpen})
+		s.expect("assignee after the reply", s.storedTicket(ticket).Assignee, "")
+		s.expect("result of Undo", s.must(lena, &desk.UndoReply{Ticket: ticket, Entry: reply.Entry}).Value, "")
+		s.expect("assignee after Undo", s.storedTicket(ticket).Assignee, "ana")
+	},
 	"forward to a silent team": func(s script) {
 		n := s.ask(ada)
 		s.askTeam(n)

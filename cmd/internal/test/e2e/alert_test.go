@@ -44,7 +44,7 @@ func TestAlert(t *testing.T) {
 		}
 		select {
 		case h := <-waitMessage:
-			if p.chat != strconv.FormatUint(h.Chat, 10) || h.Department != "reference" || h.Waited < 2 || strings.Contains(h.Text, "private") || !strings.Contains(h.Text, "/board") {
+			if p.chat != strconv.FormatUint(h.Chat, 10) || h.Department != "reference" || h.Waited < 2 || strings.Contains(h.Text, "private") || !strings.HasSuffix(h.Text, "/chats/"+p.chat) {
 				t.Errorf("chat %s: the hook got %+v", p.chat, h)
 			}
 		case <-time.After(timeout):

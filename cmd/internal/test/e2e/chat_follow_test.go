@@ -181,7 +181,15 @@ func (me *walkLibrarian) waitForStored() error {
 func TestBrowserOpenChatEqualsStoredChat(t *testing.T) {
 	testenv.Integration(t)
 	t.Parallel()
-	r := start(t, 1)
+
+	// The model has no clock, so no timeout may move a chat, however long the walk takes.
+	var flags []string
+	for _, timeout := range []string{
+		"transfer=1h", "operator_grace=1h", "operator_rering=2h", "patron_gone=1h", "silent_told=1h", "silent_warned=2h", "silent_ended=3h",
+	} {
+		flags = append(flags, "--set", "clocks."+timeout)
+	}
+	r := start(t, 1, flags...)
 	w := &handOverWalk{t: t}
 	for i, account := range []string{"ana", "ben"} {
 		w.staff[i] = &walkLibrarian{browser: r.startShift(t, account), account: account}

@@ -97,7 +97,7 @@ func wholeChat(t *testing.T, nodes int) {
 	winner.Say(chat, "!close")
 	page.waitPhase("closed")
 	winner.Say(bot, "find due today tag:renewals")
-	winner.waitMessage(bot, "It is due today.")
+	winner.waitMessage(bot, `: "I renewed it.`)
 
 	staffMessages := 0
 	for _, l := range page.lines() {

@@ -63,7 +63,7 @@ func TestDemoStatusAsksAnotherNode(t *testing.T) {
 	r := start(t, 3)
 	r.kill(0)
 
-	if _, out, errs := refdesk(t, "status", "--dir", r.Dir); !strings.Contains(out, "Asked: n1.") {
+	if _, out, errs := refdesk(t, "status", "--dir", r.Dir); !strings.Contains(out, "Reporting node: n1.") {
 		t.Errorf("status = %s%s, want n1's", out, errs)
 	}
 	assertCLIError(t, []string{"status", "--dir", r.data(0)}, "no desk is running")

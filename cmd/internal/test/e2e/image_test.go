@@ -100,7 +100,7 @@ func (im builtImage) threeNodes(t *testing.T) {
 			m.runLine("has caught up", "docker compose run --rm --service-ports join TOKEN /var/lib/refdesk")
 		}
 		m.runLine("", "docker compose up -d")
-		m.waitsFor("Asked: ")
+		m.waitsFor("Reporting node: ")
 	}
 	all[1].waitsFor("one more can fail")
 	all[0].runLine("", "docker compose down")

@@ -143,7 +143,7 @@ func takesOver(t *testing.T, s system, program, file, unit string) {
 		t.Fatalf("the package says %q, want one command and a warning", said)
 	}
 	move := lines[0]
-	if manual := s.runLine("", "cat /usr/share/doc/refdesk/docs/operations/upgrade.md"); !strings.Contains(manual, "\n    "+move) {
+	if manual := s.runLine("", "cat /usr/share/doc/refdesk/docs/operations/upgrade-older.md"); !strings.Contains(manual, "\n    "+move) {
 		t.Errorf("the manual doesn't say %q", move)
 	}
 	s.runLine("", "systemctl restart refdesk")

@@ -4,14 +4,12 @@ package e2e
 
 import (
 	"html"
-	"net/http"
 	"net/url"
 	"regexp"
 	"strings"
 	"testing"
 
 	"refdesk/cluster/lib/testenv"
-	"refdesk/gateway/xmpp/xmpptest"
 )
 
 // An operator answers from the FAQs in Profanity, and finds that answer again there and in the browser.
@@ -19,15 +17,8 @@ func TestSearchShowsAnswers(t *testing.T) {
 	testenv.Integration(t)
 	t.Parallel()
 
-	r := start(t, 1)
+	r, ana, number := ringInProfanity(t, "How do I renew a book? I get error -1202")
 	bot := "desk@" + r.ChatDomain
-	ana := onProfanity{xmpptest.StartProfanity(t, r.login("ana", 0))}
-	r.until("the department is online", func() error { return checkOnline(http.DefaultClient, r.Nodes[0].HTTP) })
-	if err := newPatron([]string{r.Nodes[0].HTTP}, 0).open(t.Context(), "reference", "How do I renew a book? I get error -1202"); err != nil {
-		t.Fatal(err)
-	}
-
-	number := numberIn(t, ana.waitMessage(bot, "renew a book"))
 	chat := "c" + number + "@" + r.ChatDomain
 	ana.Say(bot, number)
 	ana.waitMessage(chat, "FAQs that may help")

@@ -18,8 +18,7 @@ func BenchmarkStatistics(b *testing.B) {
 }
 
 // benchmarkStatistics times the Statistics page for a busy year, compared with the busy year before.
-// The reference is that year's combined CSV file: one pass over its chats and tickets, with the
-// statistics of the page in release 0.4.0.
+// The reference is that year's combined CSV file: one pass over its chats and tickets.
 func (d *filledDesk) benchmarkStatistics(b *testing.B) {
 	first := time.Now().AddDate(-2, 0, 0)
 	year := "?from=" + first.Format(time.DateOnly) + "&to=" + first.AddDate(1, 0, -1).Format(time.DateOnly)

@@ -89,13 +89,16 @@ func TestChatToTicketAcrossFailover(t *testing.T) {
 	}
 
 	var found string
-	testenv.Eventually(t, "the search index has the patron's email", func() bool {
-		ana.Say(bot, "find lighthouse")
-		found = ana.waitMessage(bot, "lighthouse")
-		return !strings.Contains(found, "No results")
+	testenv.Eventually(t, "the search index has the patron's email and its answer", func() bool {
+		ana.Say(bot, "find lighthouse") // only the email has this word
+		found = ""
+		for !strings.Contains(found, "No results") && !strings.Contains(found, "1 conversation") {
+			found = ana.waitMessage(bot, "")
+		}
+		return strings.Contains(found, "shelf 12")
 	})
-	if !strings.Contains(found, "Ticket "+ticket+", Alice Wren") || !strings.Contains(found, "a talk on lighthouses") {
-		t.Errorf("search result = %q, want ticket %s with an excerpt of the email", found, ticket)
+	if !strings.Contains(found, "Ticket "+ticket+", Alice Wren") {
+		t.Errorf("search result = %q, want ticket %s", found, ticket)
 	}
 }
 

@@ -43,7 +43,7 @@ func newFilledDesk(b *testing.B, chats int) *filledDesk {
 		file []byte
 		args []string
 	}{
-		{"faqs.csv", former.faqs, []string{"faq", "import"}},
+		{"faqs.csv", former.faqs, []string{"faq", "import", "--value", "Group=Main=published"}},
 		{"chats.csv", former.chats, []string{"chats", "import", "--quiet", "--kind", "chats"}},
 		{"tickets.csv", former.tickets, []string{"chats", "import", "--quiet", "--kind", "tickets"}},
 	} {

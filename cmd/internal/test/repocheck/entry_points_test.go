@@ -47,6 +47,7 @@ var allowedDuplicates = map[string]string{
 	"cmd/internal/node/adminapi/sample_faqs.go FeatureFAQ":       "likewise",
 	"cmd/internal/node/adminapi/sample_faqs.go SetFAQ":           "likewise",
 	"cmd/internal/node/adminapi/sample_forward.go ForwardTicket": "likewise",
+	"cmd/internal/node/adminapi/sample_staff.go SetStaffProfile": "likewise",
 	"cmd/internal/node/adminapi/export.go RecordAccess":          "each entry point audits its own reads",
 	"cmd/internal/node/adminapi/patrons.go RecordAccess":         "likewise",
 	"cmd/refdesk/rota.go SetRota":                                "it carries the shifts to the node, which gives them to Manager.SetRota",

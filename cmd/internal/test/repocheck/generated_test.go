@@ -6,6 +6,7 @@ import (
 	"bytes"
 	"io/fs"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -19,6 +20,9 @@ import (
 // generator in a temporary copy and compares the output.
 func TestGeneratedFilesAreFresh(t *testing.T) {
 	testenv.Integration(t)
+	if _, err := exec.LookPath("npm"); err != nil {
+		testenv.SkipMissing(t, "npm is not installed")
+	}
 
 	top := root(t)
 	var folders []string
@@ -32,7 +36,7 @@ func TestGeneratedFilesAreFresh(t *testing.T) {
 	for _, dir := range folders {
 		t.Run(dir, func(t *testing.T) {
 			tmp := t.TempDir()
-			for _, part := range []string{"go.mod", "go.sum", ".tools/go.mod", ".tools/go.sum", "cluster/desk/locale", dir} {
+			for _, part := range []string{"go.mod", "go.sum", ".tools/go.mod", ".tools/go.sum", ".ci/npm-packages", "cluster/desk/locale", dir} {
 				if err := copyTree(filepath.Join(tmp, part), filepath.Join(top, part)); err != nil {
 					t.Fatal(err)
 				}
@@ -40,6 +44,7 @@ func TestGeneratedFilesAreFresh(t *testing.T) {
 
 			cmd := testenv.Command("go", "generate", "./"+dir)
 			cmd.Dir = tmp
+			cmd.Env = append(cmd.Environ(), "npm_config_prefer_offline=true")
 			if out, err := cmd.CombinedOutput(); err != nil {
 				t.Fatalf("go generate: %v\n%s", err, out)
 			}

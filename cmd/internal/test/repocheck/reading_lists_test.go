@@ -36,7 +36,7 @@ func readingLists() []readingList {
 			{"cluster/consensus", "Node.Do Node.attempt", "-", "This is `Store.Do`. A follower forwards the command to the leader (`cluster/peer`), and tries again if the leader changes."},
 			{"cluster/consensus", "Node.propose proposals.queue", "", "The leader queues the command, and the caller waits."},
 			{"cluster/consensus", "Node.appendBatches", "proposals", "The leader timestamps the queued commands and appends them to the Raft log."},
-			{"cluster/consensus", "stateMachine.ApplyBatch stateMachine.apply applyOne", "Extensions", "Once a majority has an entry, every node applies it. Records, events and the applied index go into one SQLite transaction (`cluster/store`)."},
+			{"cluster/consensus", "stateMachine.ApplyBatch stateMachine.apply applyOne", "Extensions", "Once a majority has an entry, every node applies it. Records, events and the applied index go into one transaction (`cluster/store`), which reaches SQLite within a second."},
 			{"cluster/desk", "Apply", "", "A repeated idempotency key returns the stored reply. Otherwise the command's `apply` validates it, writes records and emits events."},
 			{"cluster/consensus", "stateMachine.publish", "", "Event subscribers are woken."},
 			{"cluster/consensus", "proposals.answer", "", "The caller gets the reply."},
@@ -59,7 +59,7 @@ func readingLists() []readingList {
 		{"Receiving and sending email", []step{
 			{"bridge/inbox", "Mailbox.receiveAll Mailbox.receiveOne Mailbox.ingest", "-", "The leader spools a new IMAP message to disk. SMTP and LMTP deliveries start in `smtp.go`, on any node."},
 			{"bridge/inbox", "Inbox.receiveSpooled Inbox.analyse", "", "This runs steps 3, 4 and 8, and only then acknowledges the message to the mail server."},
-			{"bridge/inbox", "spool.parse", "", "`bridge/mail` parses the message, even if it is malformed."},
+			{"bridge/inbox", "spool.parse", "", "`bridge/mail/mimeparse` parses the message, even if it is malformed, and `bridge/mail` renders its text."},
 			{"bridge/inbox", "Inbox.newIngest", "", "The results of the next three steps become an `IngestMail` command."},
 			{"bridge/mail", "Classify", "", "Automatic replies and bounces are detected."},
 			{"bridge/mail", "TicketCandidates", "", "Threading lists the tickets that the message could belong to."},

@@ -5,20 +5,21 @@
 package htmltext
 
 import (
-	"regexp"
 	"strings"
 
 	"golang.org/x/net/html"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 var (
 	// tagPattern matches a comment, a declaration or a possible tag. Its groups are the slash of an
 	// end tag, the name and the attributes.
-	tagPattern = regexp.MustCompile(`(?s)<!--.*?(?:-->|\z)|<(?i:!doctype|\?xml|!\[if|!\[endif)[^<>]*>|` +
+	tagPattern = lazyregexp.New(`(?s)<!--.*?(?:-->|\z)|<(?i:!doctype|\?xml|!\[if|!\[endif)[^<>]*>|` +
 		`<(/?)([a-zA-Z][a-zA-Z0-9:-]*)(\s(?:="[^"<]*"|[^<>])*)?/?>`)
-	attribute = regexp.MustCompile(`[a-zA-Z]\s*=\s*\S`)
-	ampersand = regexp.MustCompile(`&(?:#?[a-zA-Z0-9]+;)?`)
-	codeSpan  = regexp.MustCompile("(?s)```.*?```|`[^`\n]+`")
+	attribute = lazyregexp.New(`[a-zA-Z]\s*=\s*\S`)
+	ampersand = lazyregexp.New(`&(?:#?[a-zA-Z0-9]+;)?`)
+	codeSpan  = lazyregexp.New("(?s)```.*?```|`[^`\n]+`")
 
 	blockElements = elementSet("address article aside blockquote caption center dd details div dl dt fieldset " +
 		"figcaption figure footer form h1 h2 h3 h4 h5 h6 header hr legend li main nav ol p " +
@@ -48,7 +49,7 @@ func findTags(text string) (tags [][]int) {
 		return nil
 	}
 
-	candidates := tagPattern.FindAllStringSubmatchIndex(text, -1)
+	candidates := tagPattern().FindAllStringSubmatchIndex(text, -1)
 	closed := map[string]bool{}
 	for _, m := range candidates {
 		if m[3] > m[2] {
@@ -75,7 +76,7 @@ func findTags(text string) (tags [][]int) {
 
 		// "<a book>" and "<i think>" are prose even next to real links and italics.
 		paired := closed[name] && (attributes == "" || len(name) > 1 || attributes == "hidden")
-		if paired || attribute.MatchString(attributes) || (attributes == "" && optionalEnd[name]) {
+		if paired || attribute().MatchString(attributes) || (attributes == "" && optionalEnd[name]) {
 			tags = append(tags, m)
 			isHTML = isHTML || blockElements[name] || otherElements[name]
 		}
@@ -89,17 +90,17 @@ func findTags(text string) (tags [][]int) {
 
 // IsHTML reports whether text has HTML markup outside Markdown code spans.
 func IsHTML(text string) bool {
-	return strings.Contains(text, "<") && findTags(codeSpan.ReplaceAllString(text, "")) != nil
+	return strings.Contains(text, "<") && findTags(codeSpan().ReplaceAllString(text, "")) != nil
 }
 
 var (
-	breakTag = regexp.MustCompile(`(?i)<br\s*/?>`)
+	breakTag = lazyregexp.New(`(?i)<br\s*/?>`)
 
 	// delimiterRow matches the line below the header of a Markdown table.
-	delimiterRow = regexp.MustCompile(`(?m)^[ >]*(?:\| *:?-+|:?-+:? *\|)[-:| ]*\r?$`)
+	delimiterRow = lazyregexp.New(`(?m)^[ >]*(?:\| *:?-+|:?-+:? *\|)[-:| ]*\r?$`)
 
 	// markdownSyntax matches a link, bold text or a subheading.
-	markdownSyntax = regexp.MustCompile(`(?m)\]\((?:\w+:|/)|(?:^|\s)\*\*\pL[^\n]*\S\*\*|^##+ `)
+	markdownSyntax = lazyregexp.New(`(?m)\]\((?:\w+:|/)|(?:^|\s)\*\*\pL[^\n]*\S\*\*|^##+ `)
 )
 
 // listEnd is the comment that Markdown writes between two lists, which would otherwise merge.
@@ -107,18 +108,18 @@ const listEnd = "<!--THE END-->"
 
 // isMarkdownWithBreaks reports whether text is clearly Markdown, and has no HTML but <br> and listEnd.
 func isMarkdownWithBreaks(text string) bool {
-	if IsHTML(breakTag.ReplaceAllString(strings.ReplaceAll(text, listEnd, " "), " ")) {
+	if IsHTML(breakTag().ReplaceAllString(strings.ReplaceAll(text, listEnd, " "), " ")) {
 		return false
 	}
-	return delimiterRow.MatchString(text) || markdownSyntax.MatchString(text) || strings.Contains(text, listEnd)
+	return delimiterRow().MatchString(text) || markdownSyntax().MatchString(text) || strings.Contains(text, listEnd)
 }
 
 // escapedBlock matches text that starts with an escaped block element and ends with an escaped tag.
-var escapedBlock = regexp.MustCompile(`(?s)^&(?:lt|#60);(?:p|div|h\d|ul|ol|table)[ &].*&(?:gt|#62);$`)
+var escapedBlock = lazyregexp.New(`(?s)^&(?:lt|#60);(?:p|div|h\d|ul|ol|table)[ &].*&(?:gt|#62);$`)
 
 // unwrap decodes HTML that was escaped as a whole, as GLPI stores it.
 func unwrap(source string) string {
-	if !strings.Contains(source, "<") && escapedBlock.MatchString(source) {
+	if !strings.Contains(source, "<") && escapedBlock().MatchString(source) {
 		return unescape(source)
 	}
 	return source
@@ -144,7 +145,7 @@ func unescape(text string) string {
 	if !strings.Contains(text, "&") {
 		return text
 	}
-	return ampersand.ReplaceAllStringFunc(text, html.UnescapeString)
+	return ampersand().ReplaceAllStringFunc(text, html.UnescapeString)
 }
 
 // stripTags is the fallback for HTML that is too large or too deeply nested to parse.

@@ -6,7 +6,6 @@ import (
 	"cmp"
 	"fmt"
 	"net/url"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -14,6 +13,7 @@ import (
 	"golang.org/x/net/html/atom"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/gateway/format/htmlparse"
 )
 
@@ -31,7 +31,7 @@ type document struct {
 }
 
 // lineMarkup matches the tags that show that the newlines in a source are insignificant.
-var lineMarkup = regexp.MustCompile(`(?i)<(?:p|br|div|li|tr|pre|script|style|textarea|video|audio|object)[\s/>]`)
+var lineMarkup = lazyregexp.New(`(?i)<(?:p|br|div|li|tr|pre|script|style|textarea|video|audio|object)[\s/>]`)
 
 // parse returns nil if source exceeds a limit. pageURL is where it was published, or "".
 func parse(source, pageURL string) *document {
@@ -39,7 +39,7 @@ func parse(source, pageURL string) *document {
 		return nil
 	}
 
-	keepNewlines := !lineMarkup.MatchString(source)
+	keepNewlines := !lineMarkup().MatchString(source)
 	source = rewrite(source, func(tag string) string { return tag }, func(text string) string {
 		text = html.EscapeString(unescape(text))
 		if keepNewlines {
@@ -66,9 +66,9 @@ func (d *document) warn(format string, args ...any) {
 }
 
 var (
-	struckStyle = regexp.MustCompile(`(?i):[^;:]*line-through`)
-	hiddenStyle = regexp.MustCompile(`(?i)display\s*:\s*none|visibility\s*:\s*hidden`)
-	raisedStyle = regexp.MustCompile(`(?i)vertical-align\s*:\s*(sup|sub)`)
+	struckStyle = lazyregexp.New(`(?i):[^;:]*line-through`)
+	hiddenStyle = lazyregexp.New(`(?i)display\s*:\s*none|visibility\s*:\s*hidden`)
+	raisedStyle = lazyregexp.New(`(?i)vertical-align\s*:\s*(sup|sub)`)
 )
 
 // simplify rewrites the descendants of parent, innermost first.
@@ -84,11 +84,11 @@ func (d *document) simplify(parent *html.Node) {
 
 		d.simplify(n)
 		style := attr(n, "style")
-		if m := raisedStyle.FindStringSubmatch(style); m != nil && n.Data == "span" {
+		if m := raisedStyle().FindStringSubmatch(style); m != nil && n.Data == "span" {
 			rename(n, strings.ToLower(m[1]))
 		}
 		d.simplifyElement(n)
-		if struckStyle.MatchString(style) && n.Data != "del" {
+		if struckStyle().MatchString(style) && n.Data != "del" {
 			strikeOut(n)
 		}
 	}
@@ -98,7 +98,7 @@ func (d *document) simplify(parent *html.Node) {
 func (d *document) discard(n *html.Node) bool {
 	switch n.Data {
 	case "style":
-		if css := textOf(n); struckStyle.MatchString(css) || hiddenStyle.MatchString(css) {
+		if css := textOf(n); struckStyle().MatchString(css) || hiddenStyle().MatchString(css) {
 			d.warn("a style sheet that strikes out or hides text was removed; check that the text is still correct")
 		}
 		return true
@@ -112,7 +112,7 @@ func (d *document) discard(n *html.Node) bool {
 		return true
 	}
 
-	hidden := hiddenStyle.MatchString(attr(n, "style")) ||
+	hidden := hiddenStyle().MatchString(attr(n, "style")) ||
 		slices.ContainsFunc(n.Attr, func(a html.Attribute) bool { return a.Key == "hidden" })
 	if hidden && textOf(n) != "" {
 		d.warn("hidden text was removed («%.200s»)", textOf(n))
@@ -155,8 +155,8 @@ func (d *document) simplifyElement(n *html.Node) {
 
 // The classes of ticks and crosses in common icon fonts.
 var (
-	tickIcon  = regexp.MustCompile(`\b(?:fa|bi|glyphicon|icon)-(?:check|ok)\b`)
-	crossIcon = regexp.MustCompile(`\b(?:fa|bi|glyphicon|icon)-(?:times|xmark|close|remove|ban)\b`)
+	tickIcon  = lazyregexp.New(`\b(?:fa|bi|glyphicon|icon)-(?:check|ok)\b`)
+	crossIcon = lazyregexp.New(`\b(?:fa|bi|glyphicon|icon)-(?:times|xmark|close|remove|ban)\b`)
 )
 
 // describeEmpty handles an empty element that a style sheet or script would draw: an icon or a player.
@@ -168,9 +168,9 @@ func (d *document) describeEmpty(n *html.Node) {
 		return
 	case strings.Contains(n.Data, "-"): // a custom element
 		d.warn("an embedded %.40s was removed", n.Data)
-	case tickIcon.MatchString(class):
+	case tickIcon().MatchString(class):
 		label = cmp.Or(label, "✓")
-	case crossIcon.MatchString(class):
+	case crossIcon().MatchString(class):
 		label = cmp.Or(label, "✗")
 	}
 
@@ -243,7 +243,7 @@ func (d *document) linkToMedia(n *html.Node) {
 }
 
 // baselineSuffix matches superscripts that mean the same on the baseline: 3rd, 1er, Name®.
-var baselineSuffix = regexp.MustCompile(`^(?:st|nd|rd|th|e|er|re|ère|ème|o|[ºª®™©*†]*|\[.*\])$`)
+var baselineSuffix = lazyregexp.New(`^(?:st|nd|rd|th|e|er|re|ère|ème|o|[ºª®™©*†]*|\[.*\])$`)
 
 // shiftBaseline writes a superscript or subscript with Unicode digits, or else as ^(text).
 func shiftBaseline(n *html.Node, shifted, operator string) {
@@ -251,7 +251,7 @@ func shiftBaseline(n *html.Node, shifted, operator string) {
 
 	text := textOf(n)
 	switch {
-	case baselineSuffix.MatchString(text):
+	case baselineSuffix().MatchString(text):
 	case strings.Trim(text, plain) != "":
 		surround(n, operator+"(", ")")
 	default:

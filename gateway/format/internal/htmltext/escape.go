@@ -5,12 +5,13 @@ package htmltext
 import (
 	"bytes"
 	"net/url"
-	"regexp"
 	"strings"
 
 	"github.com/JohannesKaufmann/html-to-markdown/v2/converter"
 	"github.com/JohannesKaufmann/html-to-markdown/v2/marker"
 	"golang.org/x/net/html"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // literalMark precedes the punctuation of ordinary text until the converter decides whether to escape it.
@@ -42,7 +43,7 @@ func renderCell(ctx converter.Context, w converter.Writer, n *html.Node) convert
 
 // escapeReferences escapes the ampersands that Markdown would read as character references.
 func escapeReferences(text string) string {
-	return ampersand.ReplaceAllStringFunc(text, func(reference string) string {
+	return ampersand().ReplaceAllStringFunc(text, func(reference string) string {
 		if html.UnescapeString(reference) == reference {
 			return reference
 		}
@@ -70,7 +71,7 @@ func (c verbatimQueries) WithValue(key, value any) converter.Context {
 }
 
 // destinationSyntax matches the characters that are not safe in the destination of a Markdown link.
-var destinationSyntax = regexp.MustCompile("[\\x00-\\x20()<>\\[\\]\\\\\"`|]")
+var destinationSyntax = lazyregexp.New("[\\x00-\\x20()<>\\[\\]\\\\\"`|]")
 
 // AssembleAbsoluteURL implements converter.Context.
 func (c verbatimQueries) AssembleAbsoluteURL(ctx converter.Context, tag, target string) string {
@@ -79,6 +80,6 @@ func (c verbatimQueries) AssembleAbsoluteURL(ctx converter.Context, tag, target 
 		return c.Context.AssembleAbsoluteURL(ctx, tag, target)
 	}
 
-	query = destinationSyntax.ReplaceAllStringFunc(query, url.PathEscape)
+	query = destinationSyntax().ReplaceAllStringFunc(query, url.PathEscape)
 	return c.Context.AssembleAbsoluteURL(ctx, tag, page) + "?" + escapeReferences(query)
 }

@@ -3,7 +3,6 @@
 package htmltext
 
 import (
-	"regexp"
 	"strings"
 
 	"github.com/JohannesKaufmann/html-to-markdown/v2/converter"
@@ -13,6 +12,7 @@ import (
 	"github.com/JohannesKaufmann/html-to-markdown/v2/plugin/table"
 	"golang.org/x/net/html"
 
+	"refdesk/cluster/desk/lazyregexp"
 	"refdesk/cluster/lib/richtext"
 )
 
@@ -32,7 +32,7 @@ func Markdown(source, pageURL string) (markdown string, warnings []string) {
 		return stripTags(source), []string{tooComplex}
 	}
 
-	if delimiterRow.MatchString(source) && !strings.Contains(source, "<pre") {
+	if delimiterRow().MatchString(source) && !strings.Contains(source, "<pre") {
 		d.warn("a Markdown table was imported as text, because the answer also has HTML other than <br>")
 	}
 
@@ -87,7 +87,7 @@ func separateBlocks(parent *html.Node) (hasBlock bool) {
 	return true
 }
 
-var bareAddress = regexp.MustCompile(richtext.URLPattern + `|[\w.+-]+@[\w.-]+\.\w+`)
+var bareAddress = lazyregexp.New(richtext.URLPattern + `|[\w.+-]+@[\w.-]+\.\w+`)
 
 // escapedInAddress lists the characters of an address that Markdown escapes.
 const escapedInAddress = "_*~[|<"
@@ -107,7 +107,7 @@ func linkify(parent *html.Node) {
 		}
 
 		end := 0
-		for _, m := range bareAddress.FindAllStringIndex(n.Data, maxBrackets) {
+		for _, m := range bareAddress().FindAllStringIndex(n.Data, maxBrackets) {
 			address := n.Data[m[0]:m[1]]
 			if !strings.ContainsAny(address, escapedInAddress) {
 				continue

@@ -118,7 +118,7 @@ func (j *cellJoiner) join(parent *html.Node) {
 }
 
 func (j *cellJoiner) text(n *html.Node) {
-	n.Data = whitespace.ReplaceAllString(n.Data, " ")
+	n.Data = whitespace().ReplaceAllString(n.Data, " ")
 	text := strings.TrimSpace(n.Data)
 	if text == "" {
 		return

@@ -5,11 +5,12 @@ package htmltext
 import (
 	"bytes"
 	"fmt"
-	"regexp"
 	"strconv"
 	"strings"
 
 	"golang.org/x/net/html"
+
+	"refdesk/cluster/desk/lazyregexp"
 )
 
 // Text converts HTML to plain text, with a blank line between paragraphs and each link's URL after
@@ -46,7 +47,7 @@ func tidy(text string) string {
 	}, text))
 }
 
-var whitespace = regexp.MustCompile(`[\s\x{a0}]+`)
+var whitespace = lazyregexp.New(`[\s\x{a0}]+`)
 
 // textWriter renders a document as plain text.
 type textWriter struct {
@@ -63,7 +64,7 @@ func (w *textWriter) endsWith(suffix string) bool {
 
 func (w *textWriter) write(text string) {
 	if !w.verbatim {
-		text = whitespace.ReplaceAllString(text, " ")
+		text = whitespace().ReplaceAllString(text, " ")
 		if w.endsWith(" ") || w.endsWith("\n") {
 			text = strings.TrimLeft(text, " ")
 		}

@@ -13,6 +13,7 @@ import (
 
 // Deps are the services that the pages get from the node.
 type Deps struct {
+	ChatURL string           // base URL of the patron pages
 	Connect adminops.Connect // how XMPP clients connect
 	Push    Push
 }

@@ -26,6 +26,7 @@ type devicesData struct {
 	Joined   string // login of the linked OIDC identity, if any
 	Browsers []browserRow
 	Profile  *profileForm
+	Asking   *askingData // nil if the feature level lacks it
 	Queues   []desk.QueueChoice
 	Mail     *staffMailPreference // nil if tickets by email are unavailable
 	Lines    bool                 // the user's XMPP chats use fixed chat slots
@@ -100,6 +101,7 @@ func (p *Pages) showDevices(
 		}
 
 		data.Profile = cmp.Or(data.Profile, readProfile(rd, who))
+		data.Asking = p.readAsking(rd, who)
 		data.Queues = rd.QueueChoices(who.Account)
 		data.Directory = p.Directory() != ""
 		data.Listed = p.IdentityInDirectory(rd, who.Account)

@@ -30,3 +30,22 @@ func TestEditOwnProfile(t *testing.T) {
 		})
 	}
 }
+
+func TestAgreeToBeAskedFor(t *testing.T) {
+	ana := stafftest.NewLibrary(t).As("ana")
+	for _, c := range []struct {
+		name     string
+		fields   []string
+		wantCode bool
+	}{
+		{"ticked", []string{"askable_shown", "1", "askable", "1"}, true},
+		{"a page without the checkbox", nil, true},
+		{"unticked", []string{"askable_shown", "1"}, false},
+	} {
+		page := ana.PostAndFollow("/devices/profile", append(c.fields, "public_name", "Ana", "signature", "")...)
+		page.AssertContains(t, http.StatusOK, "This makes your account name")
+		if got := strings.Contains(page.Body, `data-staff="ana"`); got != c.wantCode {
+			t.Errorf("%s: got an embed code: %v, want %v", c.name, got, c.wantCode)
+		}
+	}
+}

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/console"
 	"refdesk/gateway/notify/notice"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/web/staff/internal/stafftest"
 )
 
@@ -203,7 +203,7 @@ func TestColleaguesActionsAreNewOnlyInBell(t *testing.T) {
 		if got := inbox.Undelivered(0, v.Store.Now()); len(got) > 0 {
 			t.Errorf("notifications for XMPP = %+v, want none", got)
 		}
-		if text, ok := console.EventForXMPP(r, "ben", *r.OwnEvent(last.Seq)); ok {
+		if text := stafftext.EventForXMPP(r, "ben", *r.OwnEvent(last.Seq)).Text; text != "" {
 			t.Errorf("the bot says %q, want nothing", text)
 		}
 	})

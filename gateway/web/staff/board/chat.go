@@ -9,7 +9,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
-	"refdesk/gateway/console"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
 )
@@ -54,7 +54,7 @@ type chatState struct {
 	Profile    string        `json:"card"` // path of the library profile; "" if none
 	Commands   []command     `json:"commands"`
 
-	AddressNotice string   `json:"address_notice,omitempty"` // see console.AddressNotice
+	AddressNotice string   `json:"address_notice,omitempty"` // see stafftext.AddressNotice
 	TypedEmails   []string `json:"typed_emails,omitempty"`   // addresses in the patron's messages, to offer
 	Idle          bool     `json:"idle,omitempty"`           // the chat closes unless the connected patron responds
 
@@ -105,7 +105,7 @@ func (b *Board) readMessage(r desk.Reader, m *desk.ChatMessage, me string) (x ch
 	}
 
 	if m.By != "" {
-		x.By = console.PublicNames(r)(m.By)
+		x.By = stafftext.PublicNames(r)(m.By)
 		x.Text = wording.Action(m.Text, x.By)
 	}
 	if x.Mine {
@@ -145,7 +145,7 @@ func readChat(r desk.Reader, number uint64, who *session.Identity, now desk.Time
 		return nil, err
 	}
 
-	name := console.PublicNames(r)
+	name := stafftext.PublicNames(r)
 	state := &chatState{
 		Chat:       chat.Number,
 		Who:        chat.Name,
@@ -207,7 +207,7 @@ func fieldValues(d *desk.Department, chat *desk.Chat) (out []fieldValue) {
 // readRelated fills in the fields that come from records other than the chat itself.
 func (s *chatState) readRelated(r desk.Reader, chat *desk.Chat, now desk.Time) error {
 	_, _, mailAt, err := r.RepliesByMail(chat.Number)
-	s.Left = console.PatronLeftForWeb(r, chat)
+	s.Left = stafftext.PatronLeftForWeb(r, chat)
 	s.Idle = chat.State == desk.Claimed && chat.Silent != 0 && s.Left == ""
 	s.MailAt = mailAt
 	if zone := rota.ZoneFor(r, chat.Department).String(); zone != rota.DefaultZone(r).String() {
@@ -223,7 +223,7 @@ func (s *chatState) readRelated(r desk.Reader, chat *desk.Chat, now desk.Time) e
 		s.NotKept = wording.ChatDeletionNotice(chat, d)
 	}
 
-	s.AddressNotice = console.AddressNotice(r, chat)
+	s.AddressNotice = stafftext.AddressNotice(r, chat)
 	s.Verified = chat.Verified && s.AddressNotice == ""
 	if t := session.OrNil(r.TicketOf(chat.Number)); t != nil {
 		s.Ticket = t.Number
@@ -233,7 +233,7 @@ func (s *chatState) readRelated(r desk.Reader, chat *desk.Chat, now desk.Time) e
 		s.TeamTicket = r.TicketNumberOf(chat)
 	}
 	if u := session.OrNil(r.Urgent(chat.Number)); u != nil {
-		s.Urgent = console.DescribeUrgentChat(r, u)
+		s.Urgent = stafftext.DescribeUrgentChat(r, u)
 	}
 	if held := session.OrNil(r.HeldText(chat.Number)); held != nil && now.Sub(held.At) <= r.Timeout(desk.TimeoutHeldText) {
 		s.Held = held.Text

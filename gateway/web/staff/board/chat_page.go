@@ -14,6 +14,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
@@ -78,7 +79,7 @@ func (b *Board) ChatPage(w http.ResponseWriter, r *http.Request, who *session.Id
 			c.undoable = b.Now() <= max(rd.UndoDeadline(chat), c.Head.MailAt)
 			c.Restorable = c.undoable && chat.Restorable() && who.Role >= desk.RoleOperator
 			if rd.HasWithheldMessage(chat) {
-				c.Withheld = wording.MessageWithheld + " " + console.HowToEmail(rd, chat)
+				c.Withheld = wording.MessageWithheld + " " + stafftext.HowToEmail(rd, chat)
 			}
 			if rd.CanSeeRating(chat) {
 				c.Score = chat.Score

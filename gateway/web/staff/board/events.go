@@ -13,8 +13,8 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lib/lifetime"
-	"refdesk/gateway/console"
 	"refdesk/gateway/notify/dispatch"
+	"refdesk/gateway/stafftext"
 )
 
 // Per-connection limits.
@@ -140,7 +140,7 @@ func read[T any](ctx context.Context, feed *eventFeed, f func(desk.Reader) (T, e
 
 // publicName reads the name of a colleague.
 func (feed *eventFeed) publicName(ctx context.Context, account string) (string, error) {
-	return get(ctx, feed, func(r desk.Reader) string { return console.PublicNames(r)(account) })
+	return get(ctx, feed, func(r desk.Reader) string { return stafftext.PublicNames(r)(account) })
 }
 
 // run sends the desk's cursor, the board, the events that the page missed, the bell, and then new

@@ -9,6 +9,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
 	"refdesk/gateway/notify/notice"
+	"refdesk/gateway/stafftext"
 )
 
 // handle translates an event into frames. replayed is true for events that the page missed while
@@ -275,10 +276,10 @@ func (feed *eventFeed) isNews(r desk.Reader, e desk.Event) bool {
 	return notice.Open(r, feed.client.who.Account).Unread(e)
 }
 
-// sendEventText sends a notification for the event, if the console has one for this user.
+// sendEventText sends a notification for the event, if there is one for this user.
 func (feed *eventFeed) sendEventText(ctx context.Context, e desk.Event, replayed bool) error {
 	me := feed.client.who.Account
-	if !console.MayHaveEventText(me, e) || e.Kind == desk.DutyChanged { // the dock shows the duty state
+	if !stafftext.DeliveryOf(me, e).MayHaveText || e.Kind == desk.DutyChanged { // the dock shows the duty state
 		return nil
 	}
 

@@ -28,7 +28,6 @@ var frameTypes = map[string]frameType{
 	"typing":  {false, (*client).handleTyping},
 	"got":     {false, (*client).handleReadMarker},
 	"moved":   {false, (*client).handleAck},
-	"used":    {false, (*client).handleSavedReplyUsed},
 	"shut":    {false, (*client).handleCloseChat},
 	"open":    {true, (*client).handleOpenChat},
 	"older":   {true, (*client).handleOlder},
@@ -41,6 +40,7 @@ var frameTypes = map[string]frameType{
 	"drop":    {true, (*client).handleRequest},
 	"mark":    {true, (*client).handleRequest},
 	"tell":    {true, (*client).handleRequest},
+	"used":    {true, (*client).handleRequest},
 }
 
 // FrameTypes returns the sorted names of the frames that a page can send after its hello.
@@ -69,11 +69,14 @@ func (c *client) handleAck(_ context.Context, f clientFrame) error {
 	return nil
 }
 
-func (c *client) handleSavedReplyUsed(ctx context.Context, f clientFrame) error {
+// useSavedReply counts a saved reply that the page has inserted, and adds its tags to the chat.
+func (c *client) useSavedReply(ctx context.Context, f clientFrame) (*answer, error) {
 	if _, err := c.board.Do(ctx, c.actor(), desk.IdempotencyKey{}, &desk.UseSavedReply{Name: f.Text}); err != nil {
 		c.board.Log.DebugContext(ctx, "failed to count saved reply use", "err", err)
 	}
-	return nil
+
+	notice, err := c.board.Console.TagForSavedReply(ctx, c.actor(), f.Chat, f.Text)
+	return &answer{Chat: f.Chat, Text: notice}, session.OrNoQuorum(err)
 }
 
 func (c *client) handleCloseChat(_ context.Context, f clientFrame) error {

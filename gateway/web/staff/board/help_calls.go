@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/console"
+	"refdesk/gateway/stafftext"
 )
 
 // sendHelpCall starts or stops the ringing for a call for help. Replayed calls do not ring, because
@@ -23,10 +23,7 @@ func (feed *eventFeed) sendHelpCall(ctx context.Context, e desk.Event, replayed 
 			return nil
 		}
 
-		text, err := get(ctx, feed, func(r desk.Reader) string {
-			text, _ := console.EventForWeb(r, me, e)
-			return text
-		})
+		text, err := get(ctx, feed, func(r desk.Reader) string { return stafftext.EventForWeb(r, me, e).Text })
 		if err != nil || text == "" {
 			return desk.IgnoreHidden(err)
 		}
@@ -50,7 +47,7 @@ func (feed *eventFeed) sendOpenHelpCalls(ctx context.Context, seq uint64) error 
 	err := feed.view(ctx, func(r desk.Reader) (err error) {
 		open, err = r.HelpCalls(feed.client.board.Now())
 		for _, c := range open {
-			texts = append(texts, console.HelpCallText(r, c))
+			texts = append(texts, stafftext.HelpCallText(r, c))
 		}
 		return err
 	})

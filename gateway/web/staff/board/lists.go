@@ -12,6 +12,7 @@ import (
 	"refdesk/cluster/desk/locale"
 	"refdesk/gateway/console"
 	"refdesk/gateway/ops/danger"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
 )
@@ -64,7 +65,7 @@ type selfStatus struct {
 	Until   desk.Time `json:"until"`  // end of the duty; 0 if open-ended
 	Shifts  string    `json:"shifts"` // upcoming shifts, or how to join a department; "" if not on a rota
 
-	Closed      string    `json:"closed,omitempty"` // see console.OutsideHours
+	Closed      string    `json:"closed,omitempty"` // see stafftext.OutsideHours
 	hoursChange desk.Time // when Closed may change; 0 if never
 }
 
@@ -130,12 +131,12 @@ func readSelf(r desk.Reader, account string, now desk.Time) (selfStatus, error) 
 		Until:   until,
 		Shifts:  console.OwnShifts(r, account, now, 2),
 	}
-	me.Closed, me.hoursChange = console.OutsideHours(r, account, duty, now)
+	me.Closed, me.hoursChange = stafftext.OutsideHours(r, account, duty, now)
 	if duty == desk.DutyOff && r.Unresponsive(account) {
 		me.Duty = unresponsive
 	}
 
-	advice, err := console.NoDepartmentWarning(r, account)
+	advice, err := stafftext.NoDepartmentWarning(r, account)
 	if advice != "" {
 		me.Duty = noDepartment
 		me.Until = 0
@@ -296,7 +297,7 @@ func (e *entry) anonymize() *entry {
 // readEntry builds the entry for a chat that is waiting, claimed or still to be wrapped up.
 func readEntry(r desk.Reader, chat *desk.Chat, d *desk.Department) (*entry, error) {
 	e := &entry{chat: chat, object: r.AccessObjectOf(chat, d), first: session.OrNil(r.ChatMessage(chat.Number, 1))}
-	name := console.PublicNames(r)
+	name := stafftext.PublicNames(r)
 	base := row{
 		Chat:       chat.Number,
 		Who:        chat.Name,

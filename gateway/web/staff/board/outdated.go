@@ -8,6 +8,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/notify/notice"
+	"refdesk/gateway/stafftext"
 )
 
 // anyChat reads a chat with the node's permissions, because the user may lose access when it ends. It
@@ -39,7 +40,7 @@ func (feed *eventFeed) sendWithdrawnOffers(ctx context.Context, before, after []
 // trackNotice watches the chat of a failed transfer or a colleague's question for events that outdate
 // the notification. It keeps a question out of the top bar if its chat has already ended.
 func (feed *eventFeed) trackNotice(ctx context.Context, f *serverFrame) {
-	if f.Topic == failedTransferTopic {
+	if f.Topic == string(stafftext.TopicFailedTransfer) {
 		feed.failedTransfers[f.Chat] = true
 	}
 	if f.Type != "message" || f.Chat == 0 {

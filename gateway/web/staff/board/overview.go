@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/console"
+	"refdesk/gateway/stafftext"
 )
 
 // overview caches the records behind all boards on a node. It is read with the node's permissions
@@ -114,7 +114,7 @@ func (o *overview) ringText(ctx context.Context, chat uint64, account string) (t
 	}
 
 	e = e.shownTo(p.subject())
-	ring := console.Ring{Chat: e.chat, First: e.first, WasWith: e.base.From, Now: o.now()}
+	ring := stafftext.Ring{Chat: e.chat, First: e.first, WasWith: e.base.From, Now: o.now()}
 	if d := o.departments[e.chat.Department]; d != nil && !slices.Equal(p.Departments, []string{d.ID}) {
 		ring.Department = d.Name
 	}

@@ -6,13 +6,13 @@ import (
 	"context"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/stafftext"
 )
 
 // recordSent tracks an event sent to a page, if it is of a kind that would otherwise be redelivered
 // to the user's other clients.
 func (p *pageSession) recordSent(e desk.Event) {
-	switch e.Kind {
-	case desk.ChatMessagePosted, desk.DirectMessageSent, desk.EntryAdded, desk.TicketAssigned, desk.ChatClaimed, desk.TransferOffered:
+	if stafftext.DeliveryOf(p.account, e).Redelivered {
 		p.mu.Lock()
 		defer p.mu.Unlock()
 		p.sentSeq = max(p.sentSeq, e.Seq)

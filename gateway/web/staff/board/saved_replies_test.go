@@ -20,7 +20,7 @@ func TestBrowserSavedReplies(t *testing.T) {
 	for _, r := range [][]string{
 		{"name", "bye", "text", "Goodbye!", "shared", "1"},
 		{"name", "morning", "text", "Good morning, this is {me}.", "shared", "1"},
-		{"name", "morning", "text", "Good morning, this is {me}.", "text.es", "Buenos días, soy {me}.", "shared", "1"},
+		{"name", "morning", "text", "Good morning, this is {me}.", "text.es", "Buenos días, soy {me}.", "shared", "1", "tags", "Printing"},
 	} {
 		lena.PostBlankAndFollow("/replies", r...).AssertContains(t, http.StatusOK, "is saved")
 	}
@@ -59,6 +59,8 @@ func TestBrowserSavedReplies(t *testing.T) {
 	s.WaitFor(names + ` === "morning"`)
 	s.Enter()
 	s.WaitFor(`$("#pane-text").value === "Buenos días, soy Ana."`)
+	s.WaitFor(`$("#pane-lines").textContent.includes("Tagged printing.")`)
+	s.CheckLayout("tagged")
 	s.Enter()
 	s.WaitFor(`all("#pane-lines .mine .tick").length === 1`)
 	if got := v.Transcript(result.Chat); !slices.Contains(got, "staff: Buenos días, soy Ana.") {

@@ -8,12 +8,12 @@ import (
 	"net/http"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
 	"refdesk/gateway/ops/triage"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
 )
@@ -76,7 +76,7 @@ func (b *Board) readShift(r *http.Request, who *session.Identity, view *board) (
 		data.Heading = shiftHeading(next, view.Now)
 		data.Shift = labelShift(next, description, view.Now)
 		if view.Me.Duty == noDepartment {
-			data.explainNoDepartment(rd, who, view.Me.Shifts)
+			data.explainNoDepartment(rd, who)
 		}
 
 		data.WrapUp = b.readWrapUps(rd, who.Account)
@@ -107,15 +107,16 @@ func (b *Board) readShift(r *http.Request, who *session.Identity, view *board) (
 	return data, err
 }
 
-// explainNoDepartment gives an admin a link, and other staff the advice in the console's warning.
-func (data *shiftData) explainNoDepartment(rd desk.Reader, who *session.Identity, warning string) {
+// explainNoDepartment gives an admin a link, and tells other staff whom to ask.
+func (data *shiftData) explainNoDepartment(rd desk.Reader, who *session.Identity) {
 	data.Heading = "You are not in a department"
 	data.Shift = "Chats won’t ring."
 
 	switch {
 	case who.Role < desk.RoleAdmin:
-		_, howToJoin, _ := strings.Cut(warning, ". ")
-		data.Shift += " " + howToJoin
+		if me, err := rd.StaffMember(who.Account); err == nil {
+			data.Shift += " " + stafftext.HowToJoin(rd, me)
+		}
 	case len(rd.DepartmentNames()) == 0:
 		data.Join = joinLink{"Create a department", "/departments"}
 	default:

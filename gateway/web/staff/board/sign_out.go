@@ -13,8 +13,8 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/console"
 	"refdesk/gateway/ops/triage"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
@@ -365,7 +365,7 @@ func (b *Board) signOutError(ctx context.Context, refused *desk.Error, notesSave
 	switch refused.Code {
 	case desk.Offline, desk.NotFound:
 		name, _ := desk.Get(ctx, b.Store, b.Node(), func(r desk.Reader) string {
-			return console.PublicNames(r)(refused.Staff)
+			return stafftext.PublicNames(r)(refused.Staff)
 		})
 		return form.Conflict(cmp.Or(name, "That colleague")+" has just gone offline. Please choose again."+still, field)
 	case desk.NeedsEmail:

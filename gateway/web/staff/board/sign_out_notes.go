@@ -104,7 +104,7 @@ func (b *Board) saveNoteWithFiles(ctx context.Context, in console.Input, text st
 
 	reason := wording.RefusalSentence(refused)
 	switch refused.Field {
-	case desk.FieldAttached:
+	case desk.FieldAttached, desk.FieldReplyFiles:
 		reason = "The files are too many or too large for one note. Untick some of them."
 	case desk.FieldFile:
 		reason = "One of its files is no longer available."

@@ -4,19 +4,14 @@ package board
 
 import (
 	"net/http"
-	"slices"
 	"strconv"
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/ops/danger"
 	"refdesk/gateway/ops/triage"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 )
-
-// maxSignOutTickets limits the tickets on the handover page, which lists the longest-waiting first.
-const maxSignOutTickets = 30
 
 // toDepartment is the form value that unassigns a ticket. An empty value keeps the assignee.
 const toDepartment = "department"
@@ -43,14 +38,8 @@ func (t signOutTicket) FormField() string { return ticketField(t.Number) }
 // signOutTickets returns the user's unanswered tickets and the number omitted. It preserves
 // submitted selections.
 func (b *Board) signOutTickets(r *http.Request, rd desk.Reader, who *session.Identity) (out []signOutTicket, more int) {
-	if who.Role < desk.RoleOperator {
-		return nil, 0
-	}
-
-	found := slices.Collect(triage.WaitingTickets(rd, desk.TicketFilter{Assignee: who.Account}))
-	found = triage.DangerFirst(found, func(t *desk.Ticket) bool { return danger.FlagsTicket(rd, t) })
-	more = max(0, len(found)-maxSignOutTickets)
-	for _, t := range found[:len(found)-more] {
+	found, more := triage.HandoverTickets(rd, who.Account, who.Role)
+	for _, t := range found {
 		chosen := r.PostFormValue(ticketField(t.Number))
 		x := signOutTicket{Ticket: t, Waits: b.MomentFor(rd, t.Department, t.Since()), Where: t.Department, ToAll: chosen == toDepartment}
 		x.Note = r.PostFormValue(notePrefix + x.FormField())

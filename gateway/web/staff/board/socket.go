@@ -250,6 +250,8 @@ func (c *client) execute(ctx context.Context, f clientFrame) (*answer, error) {
 		return c.commit(ctx, key, &desk.DiscardHeldText{Chat: f.Chat, N: f.Held})
 	case "mark":
 		return c.markNoticesRead(ctx, f)
+	case "used":
+		return c.useSavedReply(ctx, f)
 	case "tell":
 		return c.commit(ctx, key, &desk.SendDirectMessage{To: f.To, ID: f.ID, Body: form.Text(f.Text)})
 	}

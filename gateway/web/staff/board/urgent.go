@@ -11,6 +11,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
@@ -68,7 +69,7 @@ func (b *Board) UrgentPage(w http.ResponseWriter, r *http.Request, who *session.
 func readUrgent(rd desk.Reader, u *desk.UrgentChat) (urgentRow, error) {
 	row := urgentRow{UrgentChat: u, By: session.StaffName(rd, u.By)}
 	for _, account := range u.Answered {
-		row.Answered = append(row.Answered, console.PublicNames(rd)(account))
+		row.Answered = append(row.Answered, stafftext.PublicNames(rd)(account))
 	}
 
 	chat, err := rd.Chat(u.Chat)

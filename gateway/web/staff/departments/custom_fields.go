@@ -97,10 +97,14 @@ func showCurrentRouteTags(rd desk.Reader, d *desk.Department, questions []fieldF
 	for i := range questions {
 		routes := slices.Clone(questions[i].Routes)
 		for n, route := range routes {
-			routes[n].Tag = session.OrNil(rd.Department(cmp.Or(route.Department, d.ID))).CurrentTag(route.Tag)
+			routes[n].Tag = currentRouteTag(rd, d, route)
 		}
 		questions[i].Routes = routes
 	}
+}
+
+func currentRouteTag(rd desk.Reader, d *desk.Department, route desk.OptionRoute) string {
+	return session.OrNil(rd.Department(cmp.Or(route.Department, d.ID))).CurrentTag(route.Tag)
 }
 
 // ChangeField handles POST /departments/{id}/fields.

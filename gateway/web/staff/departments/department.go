@@ -47,6 +47,8 @@ type departmentData struct {
 
 	Holidays   holidaysData
 	NoticeForm staffNoticeForm
+	Rules      []emailRuleRow
+	MaxRules   int
 
 	StoredRetention uint64   // days; the page asks before shortening it
 	warnings        []string // see DoneWithWarnings
@@ -85,6 +87,7 @@ func (p *Pages) showDepartment(
 	dept := data.Department
 	data.MayChange = who.Manages(dept.ID)
 	data.MaxNoticeLen = desk.MaxNotice
+	data.MaxRules = desk.MaxEmailRules
 	page := session.Page{Title: dept.Name, Section: "/departments", Data: &data, Err: formErr}
 	page.Scripts = []string{"department.js"}
 
@@ -105,6 +108,7 @@ func (p *Pages) showDepartment(
 			data.StoredRetention = cmp.Or(stored.Retention, desk.DefaultRetentionDays)
 			data.NeedsMembers = who.Admin() && needsMembers(rd, stored)
 			data.Holidays = readHolidays(rd, *stored, p.Config.Now())
+			data.Rules = readEmailRules(rd, stored)
 		}
 		data.readStaffNotice(rd)
 

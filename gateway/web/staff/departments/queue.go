@@ -22,10 +22,10 @@ func parseQueueSettings(r *http.Request, d *desk.Department) {
 	d.NoUnverifiedAck = r.PostFormValue("acknowledge_unverified") == ""
 }
 
-// routeTargets are the departments and staff to which a department's questions can route tickets.
+// routeTargets are the departments and staff to which a department can route tickets.
 type routeTargets struct{ Departments, Staff []form.Choice }
 
-// readRouteTargets returns the departments and staff that d's questions can route tickets to.
+// readRouteTargets returns the departments and staff that d's questions and email rules can route tickets to.
 func (p *Pages) readRouteTargets(rd desk.Reader, d *desk.Department) *routeTargets {
 	var departments, staff []string // in use, and so listed even if they can no longer be chosen
 	for _, q := range d.Questions {
@@ -34,8 +34,16 @@ func (p *Pages) readRouteTargets(rd desk.Reader, d *desk.Department) *routeTarge
 			staff = append(staff, route.Assignee)
 		}
 	}
+	for _, rule := range d.EmailRules {
+		departments = append(departments, rule.Department)
+		staff = append(staff, rule.Assignee)
+	}
 
-	targets := &routeTargets{Staff: p.WithOutOfOffice(rd, session.ReadColleagues(rd, d.ID, desk.RoleOperator, staff...)).Choices()}
+	scope := rd.TenantScope(d.ID)
+	inLibrary := func(member *desk.Staff) bool { return scope.OfStaff(member) == desk.OwnLibrary }
+	people := session.ReadColleagues(rd, d.ID, desk.RoleOperator, staff...).Only(inLibrary)
+
+	targets := &routeTargets{Staff: p.WithOutOfOffice(rd, people).Choices()}
 	for _, other := range rd.DepartmentNames() {
 		if rd.CanRouteTo(d.ID, other.ID) || slices.Contains(departments, other.ID) {
 			targets.Departments = append(targets.Departments, form.NewChoice(other.ID, other.Name, false))

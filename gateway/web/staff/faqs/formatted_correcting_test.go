@@ -42,6 +42,12 @@ var corrections = []editorCase{
 	{"move a line", "One\nTwo\nThree", "{triple:Three}{^x}{click:Two}{^v}", "<p>One/Three/Two</p>"},
 	{"move a line down", "One\nTwo\nThree", "{triple:One}{^x}{click:Three}{^v}", "<p>Two/One/Three</p>"},
 	{"move a heading", "Text\n\n" + feesPage, "{triple:Fees}{^x}{^Home}{^v}", "<h2>Fees</h2><p>Text/Books are free/Films are not</p>"},
+	{"cut a line's text and type", "One\nTwo\nThree", "{select:Two}{^x}New", "<p>One/New/Three</p>"},
+	{"cut a line's text and remove the line", "One\nTwo\nThree", "{select:Two}{^x}{Backspace}", "<p>One/Three</p>"},
+	{"cut a step's text and type", threeSteps, "{select:Two}{^x}New", "<ol><li>One</li><li>New</li><li>Three</li></ol>"},
+	{"cut a step's text and remove the step", "- One\n- Two\n\nAsk", "{select:Two}{^x}{Backspace}", "<ul><li>One</li></ul><p>Ask</p>"},
+	{"cut a heading's text and type", feesPage, "{select:Fees}{^x}Costs", "<h2>Costs</h2><p>Books are free/Films are not</p>"},
+	{"cut a line with its break", "One\nTwo\nThree", "{click:Two}{Shift+ArrowDown}{^x}", "<p>One/Three</p>"},
 	{"move words", "One **bold** two", "{select:bold}{^x}{End} {^v}", "<p>One two <b>bold</b></p>"},
 	{
 		"move a link and a picture", "Last", "{link:Fees|/faq/fees}{image:Map}{^Home}{Shift+ArrowRight*6}{^x}{^End}\n{^v}",
@@ -64,8 +70,17 @@ var corrections = []editorCase{
 	{"keep cells apart", hoursTable, "{click:Late}{Backspace}{End}{Delete}", hoursHead + monday + tuesday + "</table>"},
 	{"remove a row", hoursTable, "{click:Mon}{remove-row}", hoursHead + tuesday + "</table>"},
 	{"add a row with Tab", hoursTable, "{click:Shut}{Tab}Wed{Tab}Open", hoursHead + monday + tuesday + "<tr><td>Wed</td><td>Open</td></tr></table>"},
+	{"type over a line with its break", feesPage, "{click:Books}{Shift+ArrowDown}New", "<h2>Fees</h2><p>New/Films are not</p>"},
+	{"join a step that has a sublist", "Go\n\n" + subSteps, "{End}{Delete}", "<p>GoOne</p><ol><li>Red</li><li>Blue</li><li>Two</li><li>Three</li></ol>"},
+	{"leave a code block", "Run\n\n```\nls\n```", "{click:ls}{End}\n{^b}pwd\n\nDone", "<p>Run</p><pre><code>lspwd</code></pre><p>Done</p>"},
+	{"add a picture in a code block", "Run\n\n```\nls\n```", "{click:ls}{End}{image:Map}", "<p>Run</p><pre><code>ls</code></pre><p><img Map></p>"},
+	{"type below a final table", hoursTable, "{^End}Ask", hoursHead + monday + tuesday + "</table><p>Ask</p>"},
+	{"undo a deletion but not the typing", "", "One two{Backspace*3}{^z}", "<p>One two</p>"},
 
 	// Links
+	{"undo a corrected address", shortURL, "{select:old}new{^z}", "<p><a http://www.lib.test/old/>lib.test/old</a></p>"},
+	{"paste over part of an address", shortURL, "{select:old}{paste:new}", "<p><a http://www.lib.test/new>lib.test/new</a></p>"},
+	{"split a phone number", localPhone, "{click:0143}\n", "<p>555-/0143</p>"},
 	{"correct a link's last letter", formLink, "{click: today}{Backspace}k, if you can", "<p>See <a /faq/form>the old fork</a>, if you can today</p>"},
 	{"correct a link at the end of a line", "[Fees](/faq/fees)", "{End}{Backspace}d the cat", "<p><a /faq/fees>Feed</a> the cat</p>"},
 	{"correct within a link", formLink, "{click: form}{Backspace*3}very new", "<p>See <a /faq/form>the very new form</a> today</p>"},
@@ -150,5 +165,10 @@ var corrections = []editorCase{
 	{"paste a Safe Link", "", `{html:<p>See <a href="` + safeLink + `">our hours</a></p>}`, "<p>See <a https://lib.example/hours>our hours</a></p>"},
 	{"paste a Safe Link as text", "", "{paste:" + safeLink + "}", "<p><a https://lib.example/hours>https://lib.example/hours</a></p>"},
 	{"paste other tags", "", "{paste:<u>x</u>}", "<p><u>x</u></p>"},
+	{"paste a heading between steps", threeSteps, "{End}{html:<h1>H</h1><p>x</p>}", "<ol><li>One</li></ol><h2>H</h2><p>x</p><ol 2><li>Two</li><li>Three</li></ol>"},
+	{
+		"paste rows", hoursTable, "{click:Late}{html:<table><tr><td>a<td>b<tr><td>c<td>d</table>}",
+		hoursHead + monday + "<tr><td>a</td><td>b</td></tr><tr><td>c</td><td>d</td></tr>" + tuesday + "</table>",
+	},
 	{"undo a paste", "a", "{End}{html:<h1>H</h1><p>x</p>}{^z}b", "<p>ab</p>"},
 }

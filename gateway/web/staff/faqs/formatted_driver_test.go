@@ -36,6 +36,8 @@ func openEditorPage(t *testing.T, d webtest.Driver, l *stafftest.Live) editorPag
 	// Notices above the page, such as the one about blocked sound, would move it between aiming and clicking.
 	p.run(`$("#answer-field").style.cssText = "position: fixed; inset: 0; z-index: 99; padding: 1rem; overflow: auto; background: white",
 		window.problems = [],
+		window.focusedAt = 0,
+		$("#answer-editor").addEventListener("focus", () => (focusedAt = Date.now())),
 		addEventListener("error", (e) => problems.push(e.message)),
 		addEventListener("unhandledrejection", (e) => problems.push(String(e.reason))),
 		addEventListener("securitypolicyviolation", (e) => problems.push(e.violatedDirective))`)
@@ -209,9 +211,9 @@ func (p editorPage) play(script string) {
 			p.run(`$("#picture-input").files = %s.files, $("#picture-input").dispatchEvent(new Event("change"))`,
 				webtest.Files("a.png", string(webtest.Picture(30))))
 			p.fillDialog("image", arg)
-			p.waitFor(`all("#answer-editor img").every((picture) => picture.naturalWidth > 0)`)
+			p.waitFor(`all("#answer-editor img[src]").every((picture) => picture.naturalWidth > 0)`)
 		case "describe":
-			p.clickOn(`$("#answer-editor img")`)
+			p.clickOn(`$("#answer-editor img[src]")`)
 			p.clickOn(`$("#picture")`)
 			p.fillDialog("image", "{^a}"+arg)
 		case "paste":
@@ -242,5 +244,10 @@ func (p editorPage) pressOrClick(name string) {
 	var key webtest.Key
 	name, key.Control = strings.CutPrefix(name, "^")
 	key.Name, key.Shift = strings.CutPrefix(name, "Shift+")
+
+	// For 200 ms after it gets the focus, ProseMirror takes a move to the very start for the browser's doing, and undoes it.
+	if !key.Shift && slices.Contains([]string{"Home", "ArrowLeft", "ArrowUp"}, key.Name) {
+		p.waitFor(`Date.now() > focusedAt + 200`)
+	}
 	p.must(p.Press(slices.Repeat([]webtest.Key{key}, count)...))
 }

@@ -45,7 +45,9 @@ func TestBrowserFormattedEditor(t *testing.T) {
 				})
 			}
 
+			t.Run("everything survives", func(t *testing.T) { checkEverythingSurvives(page.in(t)) })
 			t.Run("focus and toolbar", func(t *testing.T) { checkFocusAndToolbar(page.in(t)) })
+			t.Run("screen reader", func(t *testing.T) { checkScreenReader(page.in(t)) })
 			t.Run("slow paste", func(t *testing.T) { checkSlowPaste(page.in(t)) })
 			t.Run("pasted picture", func(t *testing.T) { checkPastedPicture(page.in(t)) })
 			t.Run("drop", func(t *testing.T) { checkDrop(page.in(t)) })
@@ -77,6 +79,21 @@ func checkFocusAndToolbar(p editorPage) {
 	p.waitFor(`$("#link-dialog:modal") && $("#link-text").value === "the old form"`)
 	p.clickOn(`$("#link-remove")`)
 	p.waitFor(inEditor + ` && !$("#answer-editor a") && $("#answer-target").textContent === ""`)
+}
+
+// The editor refers to its hint, and a shortcut's result is announced, because its button has no focus.
+func checkScreenReader(p editorPage) {
+	p.start("")
+	if got := p.run(`$("#answer-editor").getAttribute("aria-describedby")`); got != "answer-hint" {
+		p.t.Errorf("aria-describedby = %s, want answer-hint", got)
+	}
+
+	// Announcements are removed after a while, so they are recorded as they appear.
+	p.run(`window.announced = [], new MutationObserver((changes) => announced.push(
+		...changes.filter((c) => c.target.matches(".announcements")).flatMap((c) => [...c.addedNodes]).map((n) => n.textContent)
+	)).observe(document.body, {subtree: true, childList: true})`)
+	p.play("{^b}a{^i}b{^b}")
+	p.waitFor(`announced.join().endsWith("Bold on,Italic on,Bold off")`)
 }
 
 // The user can type on while a paste is rendered, and gets plain text if that fails.
@@ -212,6 +229,24 @@ func TestBrowserFormattedEditorComposition(t *testing.T) {
 	const want = "<h2>料金</h2><p>Books are free/Films are not</p><ol><li><b>本を</b></li></ol>"
 	if got := published(p.source()); got != want {
 		t.Errorf("got %s, want %s", got, want)
+	}
+
+	for _, tc := range []editorCase{
+		{"part of an address", shortURL, "{select:old}", "<p><a http://www.lib.test/new>lib.test/new</a></p>"},
+		{"the erased end of an address", shortURL, "{End}{Backspace*3}", "<p><a http://www.lib.test/new>lib.test/new</a></p>"},
+		{"all of an address", shortURL, "{select:lib.test/old}", "<p>new</p>"},
+		{"within a link", formLink, "{select:old}", "<p>See <a /faq/form>the new form</a> today</p>"},
+		{"after a link", formLink, "{click: today}", "<p>See <a /faq/form>the old form</a>new today</p>"},
+		{"over a line with its break", threeSteps, "{Shift+ArrowDown}", "<ol><li>new</li><li>Two</li><li>Three</li></ol>"},
+		{"over everything", feesPage, "{^a}", "<p>new</p>"},
+		{"in an empty cell", hoursTable, "{click:Shut}{Tab}", hoursHead + monday + tuesday + "<tr><td>new</td><td></td></tr></table>"},
+	} {
+		p.start(tc.start)
+		p.play(tc.keys)
+		compose("n", "ne", "new")
+		if got := published(p.source()); got != tc.want {
+			t.Errorf("%s: got %s, want %s", tc.name, got, tc.want)
+		}
 	}
 }
 

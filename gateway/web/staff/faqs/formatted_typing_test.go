@@ -82,7 +82,7 @@ var typedAnswers = []editorCase{
 	{
 		name: "undo",
 		keys: "1. {^z}Mai: geschlossen\nOops{^b} wrong{^b}{ArrowLeft}{End}\n{bullets}a{^z}{^z}{^z}{^y}Fine",
-		want: "<p>1. Mai: geschlossen/Oops <b>wrong</b>/<b>Fine</b></p>",
+		want: "<p>1. Mai: geschlossen/Oops <b>wrong</b>/Fine</p>",
 	},
 	{
 		name: "rework",

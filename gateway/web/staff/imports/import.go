@@ -112,27 +112,23 @@ func (p *Pages) withStagedPlan(
 	defer func() { _ = body.Close() }()
 
 	f := &importer.File{Import: *i, Body: body, Review: true}
-	plan, err := p.planImport(r, who, k, f)
+	plan, err := p.planImport(w, r, who, k, f)
 	if err != nil {
 		return p.showPlan(w, r, who, k, f, plan, err)
 	}
 	return then(f, plan)
 }
 
-// planImport plans an import. Only one request at a time reads a file, because files can be large.
+// planImport plans an import.
 func (p *Pages) planImport(
-	r *http.Request, who *session.Identity, k ImportKind, f *importer.File,
+	w http.ResponseWriter, r *http.Request, who *session.Identity, k ImportKind, f *importer.File,
 ) (*importer.Plan, error) {
 	f.Owner = session.SavedReplyOwner(r, who)
 	if f.Owner == "" && !who.Lead() { // check before parsing the file
 		return nil, &desk.Error{Code: desk.NotAllowed}
 	}
 
-	release, err := session.AcquireSemaphore(r, p.importSem)
-	if err != nil {
-		return nil, err
-	}
-	defer release()
+	session.ExtendImportDeadline(w)
 	f.CopyPictures = r.PostFormValue("copy_pictures") != ""
 
 	plan, err := p.importerFor(who).Plan(r.Context(), k.kind, f)
@@ -255,7 +251,7 @@ func (p *Pages) ReadImport(w http.ResponseWriter, r *http.Request, who *session.
 		f.Kind = desk.UndetectedConversations
 	}
 
-	plan, err := p.planImport(r, who, k, f)
+	plan, err := p.planImport(w, r, who, k, f)
 	var fileErr *importer.FileError
 	if err != nil && !errors.As(err, &fileErr) {
 		return err

@@ -21,11 +21,10 @@ type Deps struct {
 // Pages holds the handlers of the import pages.
 type Pages struct {
 	*session.Service
-	deps      Deps
-	importSem chan struct{} // allows one import file to be parsed at a time
+	deps Deps
 }
 
 // New creates the pages.
 func New(s *session.Service, deps Deps) *Pages {
-	return &Pages{Service: s, deps: deps, importSem: make(chan struct{}, 1)}
+	return &Pages{Service: s, deps: deps}
 }

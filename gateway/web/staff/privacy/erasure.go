@@ -279,6 +279,7 @@ func formatTally(t desk.ErasureTally) (out []string) {
 		{t.Mails, "email"},
 		{t.Files, "file"},
 		{t.Mentions, "mention"},
+		{t.EmailRules, "email rule"},
 	} {
 		if c.n > 0 {
 			out = append(out, wording.CountPlain(int(c.n), c.what))

@@ -19,7 +19,7 @@ import (
 // ImportRota handles POST /rota/{id}/import, which replaces the shifts from the file's first date on.
 func (p *Pages) ImportRota(w http.ResponseWriter, r *http.Request, who *session.Identity, schedule *desk.Rota) error {
 	file := &upload{}
-	plan, err := p.planImport(r, who, schedule, file)
+	plan, err := p.planImport(w, r, who, schedule, file)
 	if err == nil {
 		err = form.RequireEncoding(r, &plan.Report)
 	}
@@ -47,7 +47,10 @@ func (p *Pages) ImportRota(w http.ResponseWriter, r *http.Request, who *session.
 
 // planImport reads the form's file into file, and plans its import. An unusable file yields a validation
 // error. The plan is never nil.
-func (p *Pages) planImport(r *http.Request, who *session.Identity, schedule *desk.Rota, file *upload) (*importer.Plan, error) {
+func (p *Pages) planImport(
+	w http.ResponseWriter, r *http.Request, who *session.Identity, schedule *desk.Rota, file *upload,
+) (*importer.Plan, error) {
+	session.ExtendImportDeadline(w)
 	if err := p.readUpload(r, who, schedule.Department, file); err != nil {
 		return &importer.Plan{}, err
 	}

@@ -69,7 +69,7 @@ func (p *Pages) PreviewRota(w http.ResponseWriter, r *http.Request, who *session
 	if _, _, fileErr := r.FormFile("file"); fileErr == nil || r.PostFormValue("staged") != "" {
 		data.View = importView
 		var plan *importer.Plan
-		plan, err = p.planImport(r, who, schedule, &data.Upload)
+		plan, err = p.planImport(w, r, who, schedule, &data.Upload)
 		if r.PostFormValue("do") == "try" { // the scripts' previews leave the file in its input
 			p.stage(r, who, &data.Upload, &plan.Report)
 		}

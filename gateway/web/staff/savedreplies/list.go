@@ -25,6 +25,8 @@ type savedReply struct {
 	Name, Text   string
 	Shared       bool
 	Holding      bool
+	AddsTags     []string
+	Status       desk.TicketState
 	MayChange    bool
 	MayDelete    bool // a library lead can override a desk-wide reply, but not delete it
 	Translations []replyTranslation
@@ -66,6 +68,8 @@ func readSavedReplies(rd desk.Reader, account string) (out []*savedReply, err er
 			Text:      text,
 			Shared:    shared,
 			Holding:   canned.Holding,
+			AddsTags:  canned.Tags,
+			Status:    canned.Status,
 			MayChange: !shared || shares,
 			MayDelete: mayDelete,
 		}
@@ -113,6 +117,9 @@ func (s *savedReply) Tags() (out []string) {
 	return out
 }
 
+// TagsText returns AddsTags as they are typed.
+func (s *savedReply) TagsText() string { return strings.Join(s.AddsTags, ", ") }
+
 // replyFragment is plain text and the placeholder that follows it, if any.
 type replyFragment struct{ Text, Placeholder string }
 
@@ -149,6 +156,7 @@ type savedReplyData struct {
 	Edit   bool // Form is an existing reply
 	Opened bool // the user asked for Form, so phones show it instead of the list
 	Shares bool // the user may edit shared replies
+	CanTag bool // see desk.Reader.CanTagSavedReplies
 }
 
 func newSavedReplyData(r *http.Request) *savedReplyData {
@@ -184,6 +192,7 @@ func (p *Pages) showSavedReplies(
 	page := session.Page{Title: "Saved replies", Section: "/replies", Scripts: []string{"replies.js"}, Data: data, Err: formErr}
 	return p.Show(w, r, who, "replies", page, func(rd desk.Reader) error {
 		data.Shares = rd.SharesSavedReply("")
+		data.CanTag = rd.CanTagSavedReplies()
 		all, err := readSavedReplies(rd, who.Account)
 		data.filter(all)
 		data.Replies, data.Paging = session.Paginate(r, "/replies", "page", data.Replies, session.PageSize)

@@ -36,18 +36,43 @@ func readReplyForm(r *http.Request) *savedReply {
 	return typed
 }
 
+// readTagsAndStatus sets the tags and status from the form. One without those fields keeps the stored values.
+func (s *savedReply) readTagsAndStatus(rd desk.Reader, r *http.Request, stored *savedReply) {
+	if !r.PostForm.Has("tags") {
+		if stored != nil && stored.Shared == s.Shared {
+			s.AddsTags = stored.AddsTags
+			s.Status = stored.Status
+		}
+		return
+	}
+
+	var listed desk.Department // a tag on any department's list may contain a comma
+	for _, name := range rd.DepartmentNames() {
+		if d := session.OrNil(rd.Department(name.ID)); d != nil {
+			listed.Tags = append(listed.Tags, d.Tags...)
+		}
+	}
+
+	s.AddsTags = listed.SplitTags(form.Field(r, "tags"))
+	s.Status = desk.TicketState(r.PostFormValue("status"))
+}
+
 func replyText(r *http.Request, field string) string {
 	return safelink.Unwrap(form.Text(r.PostFormValue(field)))
 }
 
 // SetSavedReply handles POST /replies, which saves a reply and its translations.
 func (p *Pages) SetSavedReply(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	all, err := session.Read(p.Service, r, who, readSavedReplies, who.Account)
+	typed := readReplyForm(r)
+	all, err := desk.Read(r.Context(), p, who.Actor, func(rd desk.Reader) ([]*savedReply, error) {
+		all, err := readSavedReplies(rd, who.Account)
+		typed.readTagsAndStatus(rd, r, findReply(all, typed.Name))
+		return all, err
+	})
 	if err != nil {
 		return err
 	}
 
-	typed := readReplyForm(r)
 	if r.PostFormValue("new") != "" && typed.conflictsWith(findReply(all, typed.Name)) {
 		err = form.Invalid("A reply with this name already exists. Please choose another name.", "name").Err()
 		return p.showSavedReplies(w, r, who, typed, err)
@@ -106,7 +131,7 @@ func (s *savedReply) changes(all []*savedReply, owner string) ([]replyChange, er
 		stored = &savedReply{}
 	}
 
-	base := desk.SavedReply{Owner: owner, Name: s.Name, Text: s.Text, Holding: s.Holding}
+	base := desk.SavedReply{Owner: owner, Name: s.Name, Text: s.Text, Holding: s.Holding, Tags: s.AddsTags, Status: s.Status}
 	if err := validateReply(base, "text"); err != nil {
 		return nil, err
 	}
@@ -152,11 +177,17 @@ func countReplyRecords(all []*savedReply, shared bool) (n int) {
 	return n
 }
 
-// validateReply returns a validation error for the name, or for the text in the given form field.
+// validateReply returns a validation error for the name, tags or status, or for the text in the given form field.
 func validateReply(savedReply desk.SavedReply, field string) error {
-	switch e := session.Refusal(savedReply.Validate(), desk.Invalid); {
+	switch e := session.Refusal(savedReply.Validate(), desk.Invalid, desk.Conflict); {
 	case e == nil:
 		return nil
+	case e.Field == desk.FieldTags:
+		return form.Invalid(fmt.Sprintf("Please enter up to %d tags of up to 64 characters each.", desk.MaxTags), "tags").Err()
+	case e.Code == desk.Conflict:
+		return form.Invalid("A holding reply can only keep the ticket open.", "status").Err()
+	case e.Field == desk.FieldState:
+		return form.Invalid("Please choose a status from the list.", "status").Err()
 	case e.Field != desk.FieldName:
 		return form.Invalid("Please enter a reply of up to 4,000 characters, without control characters.", field).Err()
 	case field != "text":

@@ -67,6 +67,7 @@ func settingGroups() []settingGroup {
 				"/import/faqs", "Import", "FAQs, the patron directory, chats and tickets, and recorded questions", lead,
 				"csv excel spreadsheet look up patrons card history libchat transcripts libanswers reference analytics",
 			},
+			{"/off-campus", "Off-campus links", "Your proxy and licensed domains, for links that work from home", admin, "ezproxy openathens prefix paywall remote access doi"},
 			{"/synonyms", "Synonyms", "Local terms for the FAQ search", lead, "search"},
 		}},
 		{Name: "Advanced", Collapsed: true, Places: []settingsLink{

@@ -23,6 +23,7 @@ var webhookEventLabels = map[desk.WebhookType]string{
 	desk.TicketAnsweredType: "a ticket was answered",
 	desk.TicketClosedType:   "a ticket was closed",
 	desk.WebhookAlert:       "alerts: unclaimed chats, calls for help and system problems",
+	desk.HelpRequestedType:  "a colleague asks for help: Ask colleagues, without the question",
 }
 
 // webhookKinds returns the webhook formats as form options.
@@ -56,7 +57,7 @@ type webhooksData struct {
 
 // WebhooksPage handles GET /webhooks.
 func (p *Pages) WebhooksPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	defaults := desk.NewWebhook{Kind: desk.WebhookJSON, Types: desk.WebhookTypes()}
+	defaults := desk.NewWebhook{Kind: desk.WebhookJSON, Types: desk.DefaultWebhookTypes()}
 	return p.showWebhooks(w, r, who, webhooksData{Typed: defaults}, nil)
 }
 
@@ -64,13 +65,13 @@ func (p *Pages) showWebhooks(
 	w http.ResponseWriter, r *http.Request, who *session.Identity, data webhooksData, formErr error,
 ) error {
 	data.Kinds = webhookKinds(string(data.Typed.Kind))
-	for _, t := range desk.WebhookTypes() {
-		selected := slices.Contains(data.Typed.Types, t)
-		data.Types = append(data.Types, form.NewChoice(string(t), webhookEventLabels[t], selected))
-	}
-
 	page := session.Page{Title: "Webhooks", Section: webhooksPath, Data: &data, Err: formErr}
 	return p.Show(w, r, who, "webhooks", page, func(rd desk.Reader) error {
+		for _, t := range rd.WebhookTypes() {
+			selected := slices.Contains(data.Typed.Types, t)
+			data.Types = append(data.Types, form.NewChoice(string(t), webhookEventLabels[t], selected))
+		}
+
 		views := rd.DepartmentNames()
 		name := session.DepartmentNames(views)
 		data.Departments = form.DepartmentChoices(views, data.Typed.Department)
@@ -98,8 +99,11 @@ func (p *Pages) webhookRow(x desk.WebhookView, department func(string) string) w
 	}
 
 	row.Told = strings.Join(events, ", ")
-	if len(events) == len(webhookEventLabels) {
-		row.Told = "all events" // refers to the list in the form below it
+	switch { // both refer to the list in the form below it
+	case len(events) == len(webhookEventLabels):
+		row.Told = "all events"
+	case len(events) == len(desk.DefaultWebhookTypes()) && !slices.Contains(x.Types, desk.HelpRequestedType):
+		row.Told = "all events but Ask colleagues"
 	}
 	if x.Department != "" {
 		row.Told = department(x.Department) + ": " + row.Told
@@ -152,7 +156,7 @@ func (p *Pages) AddWebhook(w http.ResponseWriter, r *http.Request, who *session.
 	}
 
 	return p.showWebhooks(w, r, who, webhooksData{
-		Typed:  desk.NewWebhook{Kind: desk.WebhookJSON, Types: desk.WebhookTypes()},
+		Typed:  desk.NewWebhook{Kind: desk.WebhookJSON, Types: desk.DefaultWebhookTypes()},
 		Secret: secret,
 		Added:  id,
 	}, nil)

@@ -89,6 +89,9 @@ func TestBrowserWebhooks(t *testing.T) {
 		})
 	}
 
+	const buttonsTouch = `((test, remove) => remove.left - test.right < 4 && remove.top - test.bottom < 4)(
+		...[...document.querySelectorAll(".act button")].map((b) => b.getBoundingClientRect()))`
+
 	s := stafftest.NewScreen(t, v)
 	s.Inject(axe)
 	s.SignIn("rosa")
@@ -104,6 +107,9 @@ func TestBrowserWebhooks(t *testing.T) {
 
 			if s.EvalBool(`document.documentElement.scrollWidth > innerWidth`) {
 				t.Errorf("%s is wider than a screen of %d px", page, width)
+			}
+			if page == "webhooks" && s.EvalBool(buttonsTouch) {
+				t.Errorf("a webhook's buttons touch on a screen of %d px", width)
 			}
 		}
 	}

@@ -24,8 +24,12 @@ type suggestion struct {
 	At    string                     `json:"at"`   // RFC 3339
 	URL   string                     `json:"url"`
 
-	Holding bool `json:"holding,omitempty"` // see desk.SavedReply.Holding
-	Weak    bool `json:"weak,omitempty"`    // see desk.SuggestedAnswer
+	Weak bool `json:"weak,omitempty"` // see desk.SuggestedAnswer
+
+	// See desk.SavedReply.
+	Holding bool             `json:"holding,omitempty"`
+	Tags    []string         `json:"tags,omitempty"`
+	Status  desk.TicketState `json:"status,omitempty"`
 }
 
 // suggestionList is the response to a search for answers.
@@ -51,10 +55,12 @@ func (p *Pages) SuggestedAnswers(w http.ResponseWriter, r *http.Request, who *se
 	if err != nil {
 		return err
 	}
-	return p.writeSuggestions(w, r, found, p.Console.HoldingReplies(r.Context(), who.Actor, chat))
+	return p.writeSuggestions(w, r, found, p.Console.SavedReplies(r.Context(), who.Actor, chat))
 }
 
-func (p *Pages) writeSuggestions(w http.ResponseWriter, r *http.Request, found []desk.SuggestedAnswer, holding map[string]bool) error {
+func (p *Pages) writeSuggestions(
+	w http.ResponseWriter, r *http.Request, found []desk.SuggestedAnswer, replies map[string]*desk.SavedReply,
+) error {
 	zone, err := p.ReadZone(r.Context(), "")
 	if err != nil {
 		return err
@@ -63,9 +69,22 @@ func (p *Pages) writeSuggestions(w http.ResponseWriter, r *http.Request, found [
 	answers := make([]suggestion, len(found))
 	for i, x := range found {
 		answers[i] = p.newSuggestion(x, zone)
-		answers[i].Holding = x.Kind == desk.SuggestedSavedReply && holding[x.Title]
+		if reply := replies[x.Title]; reply != nil && x.Kind == desk.SuggestedSavedReply {
+			answers[i].Holding = reply.Holding
+			answers[i].Tags = reply.Tags
+			answers[i].Status = reply.Status
+		}
 	}
 	return session.WriteJSON(w, suggestionList{Answers: answers, Progress: p.Console.IndexProgress()})
+}
+
+// addSavedReplyTags adds the tags of a saved reply that the page has inserted, and tells it what happened.
+func (p *Pages) addSavedReplyTags(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64, name string) error {
+	notice, err := p.Console.TagForSavedReply(r.Context(), who.Actor, n, name)
+	if err != nil {
+		return err
+	}
+	return session.WriteJSON(w, map[string]string{"text": notice})
 }
 
 func (p *Pages) newSuggestion(x desk.SuggestedAnswer, zone *time.Location) suggestion {

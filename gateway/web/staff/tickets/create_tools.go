@@ -41,7 +41,7 @@ func (p *Pages) AnswersForNewTicket(w http.ResponseWriter, r *http.Request, who 
 	if err != nil {
 		return err
 	}
-	return p.writeSuggestions(w, r, found, p.Console.HoldingReplies(r.Context(), who.Actor, 0))
+	return p.writeSuggestions(w, r, found, p.Console.SavedReplies(r.Context(), who.Actor, 0))
 }
 
 // LookUpForNewTicket handles POST /tickets/new/lookup, which searches the patron directory for "q".

@@ -3,6 +3,7 @@
 package tickets
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"io"
@@ -10,17 +11,34 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/web/files"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 )
 
-// writeAttachment writes the content of an email's attachment to w.
-func (p *Pages) writeAttachment(ctx context.Context, from desk.FileSource, w io.Writer) error {
-	if from.Part != 0 {
-		return p.deps.Originals.Attachment(ctx, from.Hash, int(from.Part-1), w)
+// StoreAttachment stores attachment i of an email as a new file. The caller must have checked that the user may read e.
+func (d Deps) StoreAttachment(ctx context.Context, e *desk.TicketEntry, i int) (files.Upload, error) {
+	switch {
+	case e.FileSource(i).Hash == "" || d.Originals == nil:
+		return files.Upload{}, &desk.Error{Code: desk.NotFound, Field: desk.FieldFile}
+	case e.Files[i].Size > desk.MaxReplyFile || i >= desk.MaxAttachedFiles:
+		return files.Upload{}, files.ErrTooLarge
 	}
 
-	file, _, err := p.deps.Originals.Open(ctx, from.Hash)
+	var content bytes.Buffer
+	if err := d.writeAttachment(ctx, e.FileSource(i), &content); err != nil {
+		return files.Upload{}, err
+	}
+	return d.Files.Store(ctx, e.Files[i].Name, &content)
+}
+
+// writeAttachment writes the content of an email's attachment to w.
+func (d Deps) writeAttachment(ctx context.Context, from desk.FileSource, w io.Writer) error {
+	if from.Part != 0 {
+		return d.Originals.Attachment(ctx, from.Hash, int(from.Part-1), w)
+	}
+
+	file, _, err := d.Originals.Open(ctx, from.Hash)
 	if err != nil {
 		return err
 	}

@@ -113,6 +113,10 @@ func (p *Pages) Forward(w http.ResponseWriter, r *http.Request, who *session.Ide
 		typed.ValidationError = form.Invalid("Not forwarded: "+own.Address+" is one of this desk’s own addresses.", "")
 		return p.showTicket(w, r, who, n, typed)
 	}
+	if large, ok := errors.AsType[*ticketops.FileTooLargeError](err); ok {
+		typed.ValidationError = form.Invalid("Not forwarded: "+large.Name+" is too large. A forward can have 10 MB of files.", "")
+		return p.showTicket(w, r, who, n, typed)
+	}
 	if e := session.Refusal(err, desk.Invalid, desk.Busy, desk.NotFound); e != nil && e.Field != desk.FieldTicket {
 		typed.ValidationError = form.Invalid("Not forwarded: "+wording.Refusal(e, nil)+".", "")
 		return p.showTicket(w, r, who, n, typed)

@@ -4,7 +4,7 @@ package tickets
 
 import (
 	"refdesk/cluster/desk"
-	"refdesk/gateway/console"
+	"refdesk/gateway/stafftext"
 )
 
 // leftDrafts names the colleagues, other than the assignee, who have a draft in a ticket that needs work.
@@ -15,7 +15,7 @@ func leftDrafts(rd desk.Reader, t *desk.Ticket) (names []string) {
 
 	for _, account := range rd.DraftAuthors(t.Number) {
 		if account != t.Assignee {
-			names = append(names, console.PublicNames(rd)(account))
+			names = append(names, stafftext.PublicNames(rd)(account))
 		}
 	}
 	return names

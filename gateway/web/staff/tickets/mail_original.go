@@ -59,7 +59,7 @@ func (p *Pages) Attachment(w http.ResponseWriter, r *http.Request, _ *session.Id
 	name := cmp.Or(desk.SafeFileName(e.Files[n].Name), fmt.Sprintf("ticket-%d-%d-%d", e.Ticket, e.N, n+1))
 	setDownloadHeaders(w, name, "application/octet-stream") // the sender's content type is untrusted
 	w.Header().Set("Content-Length", strconv.FormatUint(e.Files[n].Size, 10))
-	p.logStreamError(r, p.writeAttachment(r.Context(), e.FileSource(n), w))
+	p.logStreamError(r, p.deps.writeAttachment(r.Context(), e.FileSource(n), w))
 	return nil
 }
 

@@ -74,7 +74,7 @@ func (p *Pages) Picture(w http.ResponseWriter, r *http.Request, _ *session.Ident
 	}
 
 	out := &imageWriter{w: w}
-	err = p.writeAttachment(r.Context(), e.FileSource(n), out)
+	err = p.deps.writeAttachment(r.Context(), e.FileSource(n), out)
 	if !out.started { // missing, or not an image
 		return &desk.Error{Code: desk.NotFound, Field: desk.FieldFile}
 	}

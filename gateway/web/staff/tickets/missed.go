@@ -12,6 +12,7 @@ import (
 	"refdesk/gateway/console"
 	"refdesk/gateway/ops/ticketops"
 	"refdesk/gateway/ops/triage"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
@@ -43,7 +44,7 @@ func (p *Pages) newMissedRow(rd desk.Reader, m triage.Missed, department string)
 		if rd.TicketHasWithheldMessage(m.Ticket) {
 			row.WithheldText = wording.MessageWithheld
 		}
-		row.Owner = console.PublicNames(rd)(m.Ticket.Assignee)
+		row.Owner = stafftext.PublicNames(rd)(m.Ticket.Assignee)
 		return row
 	}
 
@@ -52,7 +53,7 @@ func (p *Pages) newMissedRow(rd desk.Reader, m triage.Missed, department string)
 	row.NotKept = wording.ChatDeletionNotice(m.Chat, d)
 	row.Typed = rd.TypedEmails(m.Chat)
 	if m.Withheld {
-		row.WithheldText = wording.MessageWithheld + " " + console.HowToEmail(rd, m.Chat)
+		row.WithheldText = wording.MessageWithheld + " " + stafftext.HowToEmail(rd, m.Chat)
 	}
 	if d != nil {
 		row.Tags = d.Tags
@@ -61,7 +62,7 @@ func (p *Pages) newMissedRow(rd desk.Reader, m triage.Missed, department string)
 
 	row.Pending = session.OrNil(rd.PendingTicket(m.Number)) != nil
 	if m.Chat.State == desk.Claimed {
-		row.Owner = console.PublicNames(rd)(m.Chat.Owner)
+		row.Owner = stafftext.PublicNames(rd)(m.Chat.Owner)
 	}
 	return row
 }

@@ -4,7 +4,7 @@ package tickets
 
 import (
 	"refdesk/cluster/desk"
-	"refdesk/gateway/console"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
 )
@@ -32,7 +32,7 @@ func (p *Pages) readDismissed(rd desk.Reader, department string) dismissedList {
 		row := dismissedRow{
 			Number: chat.Number,
 			Name:   chat.Name,
-			By:     console.PublicNames(rd)(chat.Undo.By),
+			By:     stafftext.PublicNames(rd)(chat.Undo.By),
 			When:   p.MomentFor(rd, chat.Department, chat.Undo.At),
 		}
 		if m := session.OrNil(rd.ChatMessage(chat.Number, 1)); m != nil {

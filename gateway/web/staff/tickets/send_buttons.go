@@ -13,8 +13,12 @@ import (
 )
 
 // defaultStatus returns the status of the highlighted Send button for the account me. chosen.State is the
-// status of a reply that was undone or rejected.
+// status of a saved reply, or of a reply that was undone or rejected.
 func defaultStatus(rd desk.Reader, t *desk.Ticket, me, text string, chosen desk.ReplyOptions) desk.TicketState {
+	if text != "" && rd.DraftStatus(t, text, chosen) == desk.TicketClosed {
+		return desk.TicketClosed
+	}
+
 	owesAnswer := len(rd.AwaitedForwards(t)) > 0 || t.StaysOpenAfterReply(me) || rd.ContainsHoldingReply(t, text)
 	if owesAnswer || chosen.Holding || chosen.State == desk.TicketOpen {
 		return desk.TicketOpen

@@ -11,7 +11,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/console"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/web/staff/internal/stafftest"
 )
 
@@ -42,7 +42,7 @@ func TestBotAsksAndConfirmsWhetherAnswered(t *testing.T) {
 
 	l.Read(func(rd desk.Reader) error {
 		asked := desk.Event{Kind: desk.TicketChanged, Ticket: n, Value: desk.ValueAnswerCheck}
-		if got, _ := console.EventForXMPP(rd, "ana", asked); !strings.Contains(got, "Close it as answered, at the bot: !close 1") {
+		if got := stafftext.EventForXMPP(rd, "ana", asked).Text; !strings.Contains(got, "Close it as answered, at the bot: !close 1") {
 			t.Errorf("the bot tells Ana %q, want the question", got)
 		}
 		return nil
@@ -142,4 +142,56 @@ func TestBrowserRewrittenHoldingReply(t *testing.T) {
 	s.Click("#throw-away")
 	s.TypeIn("#text", "It works again.")
 	s.WaitFor(`$("#reply .main").textContent === "Send as answered"`)
+}
+
+func TestBrowserSavedReplyTagsAndSelectsSendButton(t *testing.T) {
+	t.Parallel()
+	v := stafftest.NewLive(t)
+	saveHoldingReply(v.Library)
+	v.As("ana").PostBlankAndFollow("/replies", "name", "fixed", "text", "It works again.", "tags", "printing, lifts", "status", "closed")
+	n := v.OpenTicket("The lift is broken", "mia@patron.example")
+	page := stafftest.TicketURL(n) + "?write=reply"
+	s := openAtLaptopSize(t, v, page)
+	insert := func(text, button string) {
+		t.Helper()
+		s.Click("#pick-reply")
+		s.Click(`#at-hand-list .choice[title="` + text + `"]`)
+		s.WaitFor(`$("#reply .main").textContent === "` + button + `"`)
+	}
+
+	insert("It works again.", "Send and close")
+	s.WaitFor(`$("#saved-reply-note").textContent === "Tagged printing. Left out lifts, which the department does not have." && $("#value-tags").textContent.includes("printing ×")`)
+	s.WaitFor(`$(".draft-state").textContent === "Draft saved"`)
+	s.CheckLayout("saved-reply-closes")
+	if got := v.ReadTicket(n).State; got == desk.TicketClosed {
+		t.Errorf("got status %s before sending", got)
+	}
+
+	s.Open(page)
+	s.WaitFor(`$("#reply .main").textContent === "Send and close" && $(".send-buttons .choice").value === "pending"`)
+	insert(holdingText, "Send and keep open")
+	s.Click("#throw-away")
+	insert("It works again.", "Send and close")
+	s.Enter(chromedp.ModifierCtrl)
+	s.WaitFor(`$("#undo-what")?.textContent.includes("is closed")`)
+
+	// It does not close a ticket that waits for a team.
+	n = v.OpenTicket("The ramp is broken", "tom@patron.example")
+	v.Do("ana", &desk.ForwardTicket{Ticket: n, To: []string{serviceDesk}, Text: "Can you check?"})
+	s.Open(stafftest.TicketURL(n) + "?write=reply")
+	insert("It works again.", "Send and keep open")
+	s.Enter(chromedp.ModifierCtrl)
+	s.WaitFor(`$("#undo-what")?.textContent.includes("stays open")`)
+
+	s.Open("/tickets")
+	s.WaitFor(`$("tbody").textContent.includes("Waiting for ` + serviceDesk + ` (")`)
+	s.CheckLayout("awaited")
+
+	s.Open("/tickets/new")
+	s.Click("#pick-reply")
+	s.Click(`#at-hand-list .choice[title="It works again."]`)
+	s.WaitFor(`$("#state").value === "closed" && $("#saved-reply-note").textContent.startsWith("Not tagged printing, lifts")`)
+
+	s.Open("/replies?edit=fixed")
+	s.CheckLayout("editor")
 }

@@ -466,6 +466,10 @@ func (p *Pages) entryView(rd desk.Reader, t *ticketData, e *desk.TicketEntry) en
 		case "bounced", "delayed":
 			shown.Text = wording.DeliveryReport(e.Text)
 		}
+		if text := rd.EmailRuleText(e); text != "" {
+			view.What = text
+			shown.Text = ""
+		}
 
 		view.Who = session.StaffName(rd, e.By)
 	case view.Staff && e.Email == "": // imported without an author
@@ -524,7 +528,7 @@ func (p *Pages) entryView(rd desk.Reader, t *ticketData, e *desk.TicketEntry) en
 	queued := e.Mail == desk.OutToCompose || e.Mail == desk.OutQueued
 	view.CanUndo = e.Purpose == desk.MailAnswer && queued && p.Now() < e.HoldUntil
 	view.UndoMillis = e.HoldUntil.Sub(p.Now()).Milliseconds()
-	view.CanUse = usableInReply(t.Ticket, e) || isUsableDraftNote(t.Ticket, e)
+	view.CanUse = ticketops.UsableInReply(t.Ticket, e) || isUsableDraftNote(t.Ticket, e)
 	view.Doubt = e.Mail == desk.OutUnconfirmed
 	view.Resend = rd.CanResend(e)
 	if delivery == desk.OutCaptured && p.capturesMail() { // expected in the demo

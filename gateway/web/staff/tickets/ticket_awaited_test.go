@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/web/staff/internal/stafftest"
@@ -17,12 +18,13 @@ func TestTicketSaysWhichTeamItWaitsFor(t *testing.T) {
 	forward := l.Do("ana", &desk.ForwardTicket{Ticket: n, To: []string{serviceDesk}, Text: "Can you check?"}).Ticket
 	l.Do("ana", &desk.ReplyTicket{Ticket: n, Text: "I have asked IT.", State: desk.TicketPending})
 
+	l.AdvanceClock(3 * 24 * time.Hour)
 	ana := l.As("ana")
 	assertWaiting := func(want bool) {
 		t.Helper()
 		page := ana.Get(stafftest.TicketURL(n)).Body
 		for what, got := range map[string]bool{
-			"the list names the team":     strings.Contains(ana.Get("/tickets").Body, "Waiting for "+serviceDesk),
+			"the list names the team":     strings.Contains(ana.Get("/tickets").Body, "Waiting for "+serviceDesk+" (3 days)"),
 			"the page says that it waits": strings.Contains(page, "<dt>Waiting for</dt>"),
 			"a reply leaves it open":      strings.Contains(page, `name="default-state" value="open"`),
 		} {

@@ -197,6 +197,10 @@ const noTagEntered = "Nothing was changed: enter a tag."
 
 // SetTags handles POST /tickets/{ticket}/tags.
 func (p *Pages) SetTags(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
+	if name := r.PostFormValue("saved-reply"); name != "" {
+		return p.addSavedReplyTags(w, r, who, n, name)
+	}
+
 	typed, err := desk.Get(r.Context(), p, who.Actor, func(rd desk.Reader) []string {
 		var d *desk.Department
 		if t := session.OrNil(rd.Ticket(n)); t != nil {

@@ -113,6 +113,9 @@ func postedReply(r *http.Request) ticketops.Draft {
 	d.Options.MissingFile = hasMissingFile(r)
 	d.Options.Holding = hasHoldingReply(r) && d.Text != ""
 	d.Options.State = desk.TicketState(r.PostFormValue("state"))
+	if r.PostFormValue("closes") != "" && d.Text != "" { // not in "state", which would win over the highlighted button
+		d.Options.State = desk.TicketClosed
+	}
 
 	defaults := ticketops.SplitAddresses(r.PostFormValue("to-default"))
 	d.Options.Chosen = r.PostForm.Has("to-default") && !desk.SameAddresses(d.To, defaults)

@@ -86,7 +86,7 @@ func (p *Pages) DraftFile(w http.ResponseWriter, r *http.Request, who *session.I
 
 // receiveUpload stores the request's file until it is sent or expires.
 func (p *Pages) receiveUpload(r *http.Request, who *session.Identity) (*desk.File, error) {
-	up, err := p.deps.Files.Receive(r, who.Account)
+	up, err := p.deps.Files.ReceiveForReply(r, who.Account)
 	if err != nil {
 		return nil, err
 	}

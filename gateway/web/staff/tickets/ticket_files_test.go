@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/console"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/web/staff/internal/stafftest"
 	"refdesk/gateway/web/webtest"
 )
@@ -58,7 +58,7 @@ func TestTicketFilesWithoutJavaScript(t *testing.T) {
 	e := l.Entries(n)
 
 	l.Read(func(rd desk.Reader) error { // colleagues read of it in their XMPP clients
-		if got := console.EntryText(rd, "ben", e[len(e)-1]); !strings.Contains(got, "[file: map.pdf") {
+		if got := stafftext.EntryText(rd, "ben", e[len(e)-1]); !strings.Contains(got, "[file: map.pdf") {
 			t.Errorf("entry text = %q, want it to name map.pdf", got)
 		}
 		return nil

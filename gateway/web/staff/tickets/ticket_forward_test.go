@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/console"
+	"refdesk/gateway/stafftext"
 	"refdesk/gateway/web/staff/internal/stafftest"
 	"refdesk/gateway/web/webtest"
 	"refdesk/gateway/wording"
@@ -74,7 +74,7 @@ func TestForwardShowsThatTheTeamCopiedThePatron(t *testing.T) {
 
 		e := l.NewestEntry(forward)
 		text, err := desk.Get(t.Context(), l.Store, desk.StaffActor("ana", ""), func(rd desk.Reader) string {
-			return console.EntryText(rd, "ana", e)
+			return stafftext.EntryText(rd, "ana", e)
 		})
 		if err != nil || strings.Contains(text, wording.CopiedToPatron) != want {
 			t.Errorf("Cc %s: got %q, %v in XMPP, want a warning: %v", cc, text, err, want)
@@ -90,7 +90,7 @@ func TestAlertAboutAForwardNamesItsTicket(t *testing.T) {
 
 	e := desk.Event{Kind: desk.EntryAdded, Ticket: forward, Entry: result.Entry, Value: string(desk.EntryMailIn)}
 	got, err := desk.Get(t.Context(), l.Store, desk.StaffActor("ana", ""), func(rd desk.Reader) string {
-		text, _ := console.EventForWeb(rd, "ana", e)
+		text := stafftext.EventForWeb(rd, "ana", e).Text
 		return text
 	})
 	if want := "New email in forward 2 of ticket 1, from IT Service Desk."; err != nil || got != want {

@@ -83,6 +83,7 @@ type ticketRow struct {
 	Held     int    // number of held emails awaiting review
 	Failure  string // see failureBadge
 	Awaited  string // see wording.AwaitedTeams
+	Silence  string // see wording.AwaitedTime
 	Flagged  bool   // see desk.Reader.FirstPossibleRepeat
 	Answered bool   // marked as spam, although staff have replied to the address before
 }
@@ -189,6 +190,7 @@ func (p *Pages) readTickets(rd desk.Reader, r *http.Request, backlog triage.Back
 			Answered: t.Spam && rd.AnsweredElsewhere(t.Ticket),
 			Failure:  failureBadge(rd, t.Ticket),
 			Awaited:  wording.Truncate(wording.AwaitedTeams(rd, t.Ticket), maxAwaitedLength),
+			Silence:  wording.AwaitedTime(rd, t.Ticket, p.Now()),
 			Flagged:  rd.FirstPossibleRepeat(t.Ticket) != nil,
 			Status:   statusLabels[t.List()],
 			Preview:  readPreview(rd, t.Ticket),

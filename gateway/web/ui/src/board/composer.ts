@@ -5,6 +5,7 @@
 
 import { $, setText } from "../shared/dom";
 import { keepScrollPosition } from "../shared/logend";
+import { type ReplyContext, ReplyHints } from "../staff/replyhints";
 import { insertBlock, setUpTextBox } from "../textbox/textbox";
 import type { UndoHistory } from "../textbox/undo";
 import { announce } from "./announcer";
@@ -80,6 +81,10 @@ export class Composer {
     reply: findField("reply-tab", "pane-text"),
     note: findField("note-tab", "pane-note"),
   };
+  private readonly hints = new ReplyHints(
+    this.fields.reply.box,
+    (): ReplyContext => ({ patron: { number: String(this.chat?.number ?? 0) }, files: [] }),
+  );
   private chat: Chat | null = null;
   private selected: FieldName = "reply";
   private provisional = false; // the chat is still loading, and the user has not chosen a field
@@ -225,6 +230,7 @@ export class Composer {
     const h = this.chat?.head ?? null;
     if (h && this.provisional) this.select(isColleaguesChat(h) ? "note" : this.selected);
 
+    this.hints.update();
     const reply = this.fields.reply.box;
     reply.placeholder = h ? `Reply to ${h.who || "the patron"}` : "";
     reply.ariaLabel = reply.placeholder || "Reply to the patron";

@@ -113,7 +113,7 @@ export class Pane {
     $("held-send").addEventListener("click", () => void this.run("send"));
     $("held-edit").addEventListener("click", () => this.edit("reply"));
     $("held-drop").addEventListener("click", () => this.drop());
-    this.answers = new Answers($<HTMLTextAreaElement>("pane-text"), (text) => this.composer.insert("reply", text), (text) => link.tell({ type: "used", text }), () => void this.run("urgent"));
+    this.answers = new Answers($<HTMLTextAreaElement>("pane-text"), (text) => this.composer.insert("reply", text), (name) => void this.useSavedReply(name), () => void this.run("urgent"));
     this.patron = new Patron(link, (c: Chat, a: Answer): void => this.answered(c, a, (): boolean => false), (): void => this.home(), (c: Chat): void => this.followPanelEmail(c));
     onAttention((): void => this.tellGot());
     $("pane-log").addEventListener(viewChanged, (): void => this.tellGot());
@@ -370,6 +370,17 @@ export class Pane {
 
     this.answered(c, answer, still);
     if (c === this.chat && answer.steps?.some((step) => step.form === "ticket")) await this.run("ticket");
+  }
+
+  /** Reports that a saved reply was inserted, which adds its tags. */
+  private async useSavedReply(name: string): Promise<void> {
+    const c = this.chat;
+    if (!c) return;
+
+    const a = await this.link.ask({ type: "used", chat: c.number, text: name });
+    if (!a.text) return;
+    c.say(a.text, Boolean(a.refused || a.failed));
+    this.draw();
   }
 
   /** Does what a button below a notice offers. */

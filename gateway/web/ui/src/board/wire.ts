@@ -230,6 +230,7 @@ export type Wish =
   | { type: "decline"; id: string; chat: number }
   | { type: "drop"; id: string; chat: number; held?: number }
   | { type: "mark"; id: string; seq: number; chat?: number; to?: string } // notifications were read
+  | { type: "used"; id: string; chat: number; text: string } // a saved reply was inserted
   | { type: "tell"; id: string; to: string; text: string };
 
 export type Up =
@@ -243,7 +244,6 @@ export type Up =
   | { type: "got"; chat: number; seq: number }
   | { type: "moved"; seq: number }
   | { type: "older"; rows: number } // how many read rows of each kind the bell should list
-  | { type: "used"; text: string } // a saved reply
   | { type: "ping" };
 
 /** What the server sends. */

@@ -357,6 +357,7 @@ export class StartForm {
     const opening: OpenRequest = { id: newId(), token: newToken(), department: setup.department, question: text, locale: setup.locale, ...this.pageFields };
     const name = $<HTMLInputElement>("name").value.trim();
     if (name) opening.name = name;
+    if (setup.staff) opening.staff = setup.staff;
     if (to) opening.email = to;
     if (Object.keys(fields).length) opening.fields = fields;
     if ($<HTMLInputElement>("keep-not").checked) opening.keep_transcript = false;
@@ -371,7 +372,7 @@ export class StartForm {
   /** Sends a question to be answered by mail, and returns why that failed, or "". */
   private async sendQuestion(text: string, to: string, fields: Record<string, string>): Promise<string> {
     const name = $<HTMLInputElement>("name").value.trim();
-    const question = { department: setup.department, question: text, email: to, locale: setup.locale, fields, ...this.pageFields, ...(name && { name }) };
+    const question = { department: setup.department, question: text, email: to, locale: setup.locale, fields, ...this.pageFields, ...(name && { name }), ...(setup.staff && { staff: setup.staff }) };
     const got = await this.sender.send(question, this.attachments.files);
     if (typeof got === "string") return got;
 

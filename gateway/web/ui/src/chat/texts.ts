@@ -8,6 +8,7 @@ export type Key = keyof typeof pages;
 
 export interface Setup {
   department: string;
+  staff: string; // the account that the patron asks for, if any
   name: string;
   state: "online" | "away" | "closed" | "tickets";
   unattended: boolean;

@@ -34,6 +34,7 @@ export interface OpenRequest {
   id: string;
   token: string;
   department: string;
+  staff?: string;
   question: string;
   name?: string;
   email?: string;
@@ -50,6 +51,7 @@ export interface OpenRequest {
 export interface QuestionRequest {
   id: string;
   department: string;
+  staff?: string;
   question: string;
   email: string;
   name?: string;

@@ -11,6 +11,8 @@ export interface Proposal {
   at: string;
   url: string;
   holding?: boolean; // a saved reply that only asks the patron to wait
+  tags?: string[]; // those that a saved reply adds
+  status?: string; // the Send button that a saved reply selects
   weak?: boolean; // listed, but never suggested in the reply box
 }
 

@@ -76,8 +76,8 @@ export function uploadProgress(f: FileInfo, says: { sending: string; cancel: str
 }
 
 /** Says why a file can't be sent, "" if it can. A folder and a file that was moved away can't be read. */
-export async function fileProblem(f: File): Promise<"" | "large" | "empty" | "failed"> {
-  if (f.size > maxFile) return "large";
+export async function fileProblem(f: File, limit: number = maxFile): Promise<"" | "large" | "empty" | "failed"> {
+  if (f.size > limit) return "large";
   try {
     return (await f.slice(0, 1).arrayBuffer()).byteLength ? "" : "empty";
   } catch {

@@ -8,7 +8,7 @@ import { appendAnnouncement } from "../shared/liveregion";
 // Screen readers stop speaking when a page loads or the focus moves, and miss a region's first content.
 const settleMs = 1000;
 
-function announce(text: string): void {
+export function announce(text: string): void {
   const parent = document.querySelector("dialog:modal") ?? document.body; // the rest is inert
   const region =
     parent.querySelector(":scope > .announcements") ?? parent.appendChild(make("div", "announcements unseen"));

@@ -4,17 +4,14 @@
 
 import { $, setText } from "../shared/dom";
 import { type Rendered, RequestFailure, renderForEditor, toMarkdown } from "./faqconvert";
-import { Clipboard } from "./faqformatted/clipboard";
 import type { Editor } from "./faqformatted/editor";
-import { isBlank, type Lines } from "./faqformatted/model";
-import { readLines } from "./faqformatted/read";
 import { showSelection } from "./faqformatted/toolbar";
 
 /** All that is needed to show an answer again without the server. */
 export interface AnswerSnapshot {
   source: string; // Markdown
   sourceHTML: string; // the editor's HTML for source, or "" if the Markdown box is shown
-  lines: Lines;
+  doc?: unknown; // the editor's document as JSON, unless the Markdown box is shown
 }
 
 const obstacles: Record<string, string> = {
@@ -31,7 +28,6 @@ const inexact = "Some of the formatting can’t be saved as you saw it. Check th
 export class Answer extends EventTarget {
   private readonly note: HTMLElement = $("answer-note");
   private readonly button: HTMLElement = $("answer-markdown");
-  private readonly clipboard: Clipboard;
   private source: string = "";
   private sourceHTML: string = ""; // while the editor shows this, source is saved as it is
   private prefersMarkdown: boolean = false;
@@ -41,7 +37,6 @@ export class Answer extends EventTarget {
     private readonly editor: Editor,
   ) {
     super();
-    this.clipboard = new Clipboard(editor, this.note);
 
     const template = $<HTMLTemplateElement>("answer-formatted");
     this.open(box.defaultValue, { content: template.content, obstacle: template.dataset.obstacle ?? "" });
@@ -59,7 +54,7 @@ export class Answer extends EventTarget {
   }
 
   get isEmpty(): boolean {
-    return this.isFormatted ? this.editor.lines.every(isBlank) : this.box.value.trim() === "";
+    return this.isFormatted ? this.editor.isEmpty : this.box.value.trim() === "";
   }
 
   /** The answer's Markdown, or null if it has changes that have not been converted. */
@@ -69,23 +64,21 @@ export class Answer extends EventTarget {
   }
 
   snapshot(): AnswerSnapshot {
-    if (!this.isFormatted) return { source: this.box.value, sourceHTML: "", lines: [] };
-
-    // A paste that is still waiting would never arrive.
-    const lines = this.editor.lines.map((line) => ({ ...line, spans: line.spans.filter((span) => !span.placeholder) }));
-    return { source: this.source, sourceHTML: this.sourceHTML, lines };
+    if (!this.isFormatted) return { source: this.box.value, sourceHTML: "" };
+    return { source: this.source, sourceHTML: this.sourceHTML, doc: this.editor.state.doc.toJSON() };
   }
 
-  restore({ source, sourceHTML, lines }: AnswerSnapshot): void {
+  restore({ source, sourceHTML, doc }: AnswerSnapshot): void {
     this.source = source;
     this.sourceHTML = sourceHTML;
     this.box.value = source;
-    this.editor.load(lines);
-    this.showMode(sourceHTML !== "");
+    if (doc) this.editor.restore(doc);
+    else this.editor.load(null);
+    this.showMode(Boolean(doc));
   }
 
   focus(): void {
-    (this.isFormatted ? this.editor.root : this.box).focus();
+    (this.isFormatted ? this.editor : this.box).focus();
   }
 
   /**
@@ -94,7 +87,7 @@ export class Answer extends EventTarget {
    */
   async convert(): Promise<boolean> {
     while (this.isFormatted) {
-      await this.clipboard.settled();
+      await this.editor.clipboard.settled();
       const { markdown } = this;
       const { html } = this.editor;
       const { answer, exact } = markdown === null ? await toMarkdown(html) : { answer: markdown, exact: true };
@@ -112,7 +105,7 @@ export class Answer extends EventTarget {
   private open(source: string, { content, obstacle }: Rendered): void {
     this.box.value = source;
     this.source = source;
-    this.editor.load(obstacle ? [] : readLines(content));
+    this.editor.load(obstacle ? null : content);
     this.sourceHTML = obstacle ? "" : this.editor.html;
     this.showMode(!obstacle, obstacles[obstacle]);
   }

@@ -7,11 +7,8 @@ import { watchForFiles } from "../shared/file";
 import { Answer } from "./faqanswer";
 import { Draft } from "./faqdraft";
 import { Editor } from "./faqformatted/editor";
-import { watchInput } from "./faqformatted/input";
-import { watchKeys } from "./faqformatted/keys";
-import type { State } from "./faqformatted/model";
-import { insertPicture, pictureSpan } from "./faqformatted/pictures";
-import { holdSelection, watchFormattedToolbar } from "./faqformatted/toolbar";
+import { insertPicture } from "./faqformatted/pictures";
+import { watchFormattedToolbar } from "./faqformatted/toolbar";
 import { watchHistory } from "./faqhistory";
 import { addImage, type ImageTarget, markdownImageTarget } from "./faqimage";
 import { LinkDialog } from "./faqlink";
@@ -24,9 +21,7 @@ const box = $<HTMLTextAreaElement>("answer");
 const form = box.form as HTMLFormElement;
 const linkDialog = new LinkDialog(form);
 
-const editor = new Editor($("answer-editor"));
-watchInput(editor);
-watchKeys(editor);
+const editor = new Editor($("answer-editor"), $("answer-note"));
 watchFormattedToolbar(editor, linkDialog);
 
 const emphasis = watchToolbar(box, (): void => linkDialog.open(markdownLinkTarget(box)));
@@ -37,18 +32,15 @@ watchPreview(box, (): string => emphasis.text, editor.root);
 watchSaving(form, answer, new Draft(form, answer));
 watchHistory();
 
-function formattedImageTarget(): ImageTarget {
-  const resume = holdSelection(editor);
-  return (image): void =>
-    resume((state: State): State => (image ? insertPicture(state, pictureSpan(image.id, image.description)) : state));
-}
+const formattedImageTarget: ImageTarget = (image): void =>
+  editor.run((tr): unknown => image !== null && insertPicture(tr, image.id, image.description));
 
 async function addImages(files: File[]): Promise<void> {
   emphasis.finish();
 
   const refusals: string[] = [];
   for (const file of files) {
-    refusals.push(await addImage(file, answer.isFormatted ? formattedImageTarget() : markdownImageTarget(box)));
+    refusals.push(await addImage(file, answer.isFormatted ? formattedImageTarget : markdownImageTarget(box)));
   }
   setText($("answer-note"), refusals.join(" ").trim());
 }

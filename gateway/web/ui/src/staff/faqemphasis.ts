@@ -2,7 +2,7 @@
 
 // Bold and italics that switch on and off as in a word processor.
 
-import { bold, italic, type Style } from "../textbox/emphasis";
+import { bold, italic, type Style, underscored } from "../textbox/emphasis";
 import { replaceRange } from "../textbox/textbox";
 import { type Edit, Line, lineRange } from "./faqline";
 
@@ -12,7 +12,7 @@ import { type Edit, Line, lineRange } from "./faqline";
  */
 interface OpenSpan {
   style: Style;
-  marker: string;
+  marker: string; // the first; the second is its mirror image
   head: string; // the field's text before the first marker
   tail: string; // and after the second
   existed: boolean; // the user is editing it, so it stays as written unless that has broken it
@@ -28,16 +28,20 @@ function difference(from: string, to: string): Edit {
   return { text: to.slice(start, to.length - kept), start, end: from.length - kept };
 }
 
+function mirrored(marker: string): string {
+  return [...marker].reverse().join("");
+}
+
 export class Emphasis {
   private span: OpenSpan | null = null;
   private readonly styles: Style;
 
-  /** A field that is not Markdown is a ticket reply, which has no italics and may be plain text. */
+  /** A field that is not Markdown is a ticket reply, which has its own italics and may be plain text. */
   constructor(
     private readonly field: HTMLTextAreaElement,
     isMarkdown: boolean,
   ) {
-    this.styles = isMarkdown ? bold | italic : bold;
+    this.styles = isMarkdown ? bold | italic : bold | underscored;
     if (isMarkdown) field.addEventListener("beforeinput", (e: InputEvent): void => this.reopen(e));
     for (const type of ["keyup", "click"]) field.addEventListener(type, (): void => this.finishIfLeft());
     field.form?.addEventListener("submit", (): void => this.finish(), true);
@@ -91,8 +95,8 @@ export class Emphasis {
     if (change === 0) return;
 
     const { selectionStart: caret, value } = this.field;
-    const marker = (change & bold ? "**" : "") + (change & italic ? "*" : "");
-    replaceRange(this.field, marker + marker);
+    const marker = (change & bold ? "**" : "") + (change & italic ? "*" : "") + (change & underscored ? "_" : "");
+    replaceRange(this.field, marker + mirrored(marker));
     this.field.setSelectionRange(caret + marker.length, caret + marker.length);
     this.span = { style, marker, head: value.slice(0, caret), tail: value.slice(caret), existed: false };
   }
@@ -164,7 +168,7 @@ export class Emphasis {
 
     const { value } = this.field;
     const before = this.span.head + this.span.marker;
-    const after = this.span.marker + this.span.tail;
+    const after = mirrored(this.span.marker) + this.span.tail;
     const intact = value.startsWith(before) && value.slice(before.length).endsWith(after);
     return intact ? value.slice(before.length, value.length - after.length) : null;
   }

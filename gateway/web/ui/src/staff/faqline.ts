@@ -2,7 +2,18 @@
 
 // Reads and changes the bold and italic text in one line of Markdown.
 
-import { bold, type Char, isSpace, isWord, italic, placeMarkers, type Style } from "../textbox/emphasis";
+import {
+  bold,
+  type Char,
+  isSpace,
+  isWord,
+  italic,
+  placeMarkers,
+  type Style,
+  underscoreCloses,
+  underscored,
+  underscoreOpens,
+} from "../textbox/emphasis";
 
 /** Matches the marker of a heading or list item. */
 export const blockMarker = /^( *)(#{1,6}|[-*+]|\d{1,9}[.)]) +/;
@@ -14,6 +25,8 @@ const label = String.raw`(?:\\.|[^\\\[\]])*`;
 const linkEdge = new RegExp(`^(?:\\[(?=${label}${linkEnd})|${linkEnd})`);
 const unsplittable = [`!\\[${label}${linkEnd}`, linkEnd, "`[^`]+`", "<br>", String.raw`\\[!-/:-@\[-\x60{-~]`];
 const tokens = new RegExp(String.raw`${unsplittable.join("|")}|https?://[^\s*\]]+|\*+|.`, "gsu");
+
+const markerStyles: Record<string, Style> = { "**": bold, "*": italic, _: underscored };
 
 interface Token extends Char {
   at: number; // offset in the line
@@ -48,7 +61,7 @@ function isLiteral(before: string, after: string): boolean {
   return /[\p{sc=Latin}\p{sc=Cyrillic}\p{sc=Arabic}\d]/u.test(before) || before === after || /[)\].,;:?”’]/.test(after);
 }
 
-/** A line as styled characters. Asterisks that pair up are markers, and the others are text. */
+/** A line as styled characters. Asterisks or underscores that pair up are markers, and the others are text. */
 export class Line {
   private readonly chars: Token[];
   private readonly spans: { style: Style; start: number; end: number }[] = []; // between the markers
@@ -56,7 +69,7 @@ export class Line {
   /** styles are those that the field's syntax has. */
   constructor(
     private readonly source: string,
-    styles: Style,
+    private readonly styles: Style,
   ) {
     const all = tokenise(source);
     const markers = new Set<Token>();
@@ -64,17 +77,21 @@ export class Line {
     const isText = (token: Token): boolean => !token.text.startsWith("*");
 
     for (const [i, token] of all.entries()) {
-      const style = (token.text === "**" ? bold : token.text === "*" ? italic : 0) & styles;
+      const style = (markerStyles[token.text] ?? 0) & styles;
       if (!style || token.structural) continue;
 
       const opener = open.get(style);
       const previous = all.slice(0, i).findLast(isText);
       const isWildcard = style === italic && isLiteral(source[token.at - 1] ?? "", source[token.at + 1] ?? "");
-      if (opener && !isSpace(previous)) {
+      const sides: [string, string] = [source.slice(0, token.at), source.slice(token.at + 1)];
+      const closes = style === underscored ? underscoreCloses(...sides) : !isSpace(previous);
+      const opens =
+        style === underscored ? underscoreOpens(...sides) : !isWildcard && !isSpace(all.slice(i).find(isText));
+      if (opener && closes) {
         this.spans.push({ style, start: opener.at + opener.text.length, end: token.at });
         markers.add(opener).add(token);
         open.delete(style);
-      } else if (!isWildcard && !isSpace(all.slice(i).find(isText))) {
+      } else if (opens) {
         open.set(style, token);
       }
     }
@@ -104,7 +121,7 @@ export class Line {
 
   /** Returns the offset after the markers that close a span at an offset, or else that offset. */
   skipClosers(offset: number): number {
-    const run = /^\**/.exec(this.source.slice(offset))?.[0].length ?? 0;
+    const run = (this.styles & underscored ? /^[*_]*/ : /^\**/).exec(this.source.slice(offset))?.[0].length ?? 0;
     const closes = this.spans.some((span): boolean => span.end >= offset && span.end < offset + run);
     return closes ? offset + run : offset;
   }

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// The formatting buttons and keys of the FAQ editor. Ticket replies use some of the buttons.
+// The formatting buttons and keys of the FAQ editor. Ticket replies use some of them.
 
 import { composing } from "../shared/dom";
-import { bold, italic, type Style } from "../textbox/emphasis";
+import { bold, italic, type Style, underscored } from "../textbox/emphasis";
 import { replaceRange } from "../textbox/textbox";
 import { shortcutKey } from "../textbox/undo";
 import { isInEmptyItem, leaveList, lineBreak, renumber, replaceMarker, toggleBlock } from "./faqblocks";
@@ -46,11 +46,11 @@ function watchKeys(field: HTMLTextAreaElement, emphasis: Emphasis, isMarkdown: b
   field.addEventListener("keydown", (e: KeyboardEvent): void => {
     if (composing(e) || e.defaultPrevented) return;
 
-    const format = isMarkdown && !e.shiftKey ? shortcuts[shortcutKey(e)] : undefined;
+    const format = e.shiftKey ? undefined : shortcuts[shortcutKey(e)];
     const plainKey = e.ctrlKey || e.metaKey || e.altKey ? "" : e.key;
     const continuesLists = isMarkdown && !e.shiftKey;
 
-    if (format) formatButton(format)?.click();
+    if (format && (isMarkdown || format !== "link")) formatButton(format)?.click();
     else if (plainKey === "Enter" && (isMarkdown || emphasis.isOpen)) pressEnter(field, emphasis, continuesLists);
     else if (plainKey === "Backspace" && emphasis.isEmpty) emphasis.finish();
     else if (plainKey === "Backspace" && isMarkdown && isInEmptyItem(field)) leaveList(field);
@@ -75,7 +75,7 @@ export function watchToolbar(
   const emphasis = new Emphasis(field, isMarkdown);
   const actions: Record<string, () => void> = {
     bold: (): void => emphasis.toggle(bold),
-    italic: (): void => emphasis.toggle(italic),
+    italic: (): void => emphasis.toggle(isMarkdown ? italic : underscored),
     heading: (): void => toggleBlock(field, "heading", isMarkdown),
     bullets: (): void => toggleBlock(field, "bullets", isMarkdown),
     numbers: (): void => toggleBlock(field, "numbers", isMarkdown),

@@ -10,6 +10,9 @@ export const italic: Style = 1;
 export const bold: Style = 2;
 export const struck: Style = 4;
 
+/** The italics of a ticket reply, in which a single asterisk is always a search wildcard. */
+export const underscored: Style = 8;
+
 /** A character, or a piece of Markdown that no marker may split. */
 export interface Char {
   text: string;
@@ -25,6 +28,7 @@ const outermostFirst: [Style, string][] = [
   [struck, "~~"],
   [bold, "**"],
   [italic, "*"],
+  [underscored, "_"],
 ];
 const unspacedScript = /^[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Thai}]/u;
 
@@ -34,6 +38,19 @@ export function isWord(char: Char | undefined): boolean {
 
 export function isSpace(char: Char | undefined): boolean {
   return (char?.text ?? "").trim() === "";
+}
+
+// These two have the rules of cluster/lib/richtext/italic.go.
+
+/** Reports whether an underscore between two texts can open italics. */
+export function underscoreOpens(before: string, after: string): boolean {
+  return /^[^\s_]/.test(after) && !/[\p{L}\p{M}\p{N}_/\\.@=#%-]$/u.test(before) && !/^[\w.+-]+@/.test(after);
+}
+
+/** Reports whether an underscore between two texts can close italics. After a URL, it would be part of it. */
+export function underscoreCloses(before: string, after: string): boolean {
+  const endsInURL = /(https?:\/\/|\bwww\.)[^\s*)]*$/i.test(before);
+  return /[^\s_]$/.test(before) && !endsInURL && !/^([\p{L}\p{M}\p{N}_/\\@=]|\.[\p{L}\p{N}])/u.test(after);
 }
 
 /** Splits Markdown without emphasis into characters. An escape or a URL counts as one. */
@@ -56,6 +73,22 @@ function spanEnd(chars: Marked[], start: number, style: Style): number {
   let end = start + 1;
   while (continues(chars[end]) && !hasMarker(chars, end)) end++;
   return end;
+}
+
+/** Is like fit, for underscores. They count only around whole words, so the range may grow. */
+function fitWords(chars: Marked[], start: number, end: number): [number, number] {
+  const join = (some: Marked[]): string => some.map((char: Marked): string => char.text).join("");
+  const before = (i: number): string => join(chars.slice(0, i));
+  const after = (i: number): string => join(chars.slice(i));
+  const withinWord = (i: number): boolean => isWord(chars[i - 1]) && isWord(chars[i]) && !hasMarker(chars, i);
+
+  let from = start;
+  let to = end;
+  while (withinWord(from)) from--;
+  while (withinWord(to)) to++;
+  while (from < to && !underscoreOpens(hasMarker(chars, from) ? "" : before(from), after(from))) from++;
+  while (from < to && !underscoreCloses(before(to), hasMarker(chars, to) ? "" : after(to))) to--;
+  return [from, to];
 }
 
 /** Returns the nearest range around which markers count. It may be empty. */
@@ -90,14 +123,14 @@ export function placeMarkers(text: Char[]): { before: string; text: string; afte
       if (((chars[start]?.style ?? 0) & style) === 0) continue;
 
       const end = spanEnd(chars, start, style);
-      const [from, to] = fit(chars, start, end, style);
+      const [from, to] = style === underscored ? fitWords(chars, start, end) : fit(chars, start, end, style);
       const first = chars[from];
       const last = chars[to - 1];
       if (first && last && from < to) {
         first.before += marker;
         last.after = marker + last.after;
       }
-      start = end - 1;
+      start = Math.max(end, to) - 1;
     }
   }
   return chars;

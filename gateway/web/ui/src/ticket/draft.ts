@@ -6,6 +6,7 @@ import { $ } from "../shared/dom";
 import { Autosave, type Box, formContent, joinInto } from "./autosave";
 import type { Uploaded } from "./files";
 import { markHolding } from "./replybox";
+import { selectStatus } from "./sendbuttons";
 
 /** How long discarded files can be restored. It is a little less than the desk's discardedFileTTL. */
 const restoreFilesMs = 55 * 60_000;
@@ -57,7 +58,7 @@ function offerDiscard(box: Box): void {
     discarded = { content, files: box.files?.clear() ?? [], at: Date.now() };
     box.text.value = "";
     markHolding(box.form, false);
-    box.form.querySelector("input[name=state]")?.setAttribute("value", "");
+    selectStatus(box.form, "");
     setRecipients(box.form, content.get("to-default")?.split(" ") ?? [], "");
     finish();
   });
@@ -69,6 +70,7 @@ function offerDiscard(box: Box): void {
     discarded = null;
     joinInto(box, content.get("text") ?? "", expired ? [] : files);
     if (content.get("holding")) markHolding(box.form, true);
+    if (content.get("closes")) selectStatus(box.form, "closed");
     if (expired) box.files?.reportDeleted(files);
     if (content.has("missing-file")) box.files?.fail();
     setRecipients(box.form, content.getAll("to"), content.get("cc") ?? "");

@@ -14,7 +14,10 @@ export interface Uploaded {
   size: number;
 }
 
-const faults = { large: "is too large. All files together can be up to 10 MB. Send a link instead, or a screenshot if it’s a photo.", empty: "is empty.", failed: "can’t be read." };
+/** The limits of cluster/desk/ticket_files.go, in bytes and in words. */
+const replyLimits = { file: 25 * 2 ** 20, total: 50 * 2 ** 20, text: "25 MB each, 50 MB in total" };
+const forwardLimits = { file: maxFile, total: maxFile, text: "10 MB in total" };
+
 const earlierFault = "Not attached: a file was too large or could not be uploaded.";
 
 function renderedUpload(li: HTMLElement): Uploaded {
@@ -29,11 +32,14 @@ export class TicketFiles {
   private uploads: Promise<unknown> = Promise.resolve();
   private readonly stored = new Map<Element, Uploaded>();
   private readonly list: HTMLElement;
-  private readonly sizes = new Map<Element, number>();
+  private readonly sizes = new Map<Element, { name: string; size: number }>();
+  private readonly limits: typeof replyLimits;
 
   /** prefix is that of the IDs of the form's file controls. */
   constructor(private readonly form: HTMLFormElement, private readonly text: HTMLTextAreaElement, private readonly path: string, private readonly prefix = "") {
     this.list = $(prefix + "attached");
+    this.limits = form.closest(".outside") ? forwardLimits : replyLimits;
+    $(prefix + "attach").title = `Attach files (up to 20, ${this.limits.text})`;
     const rendered = [...this.list.querySelectorAll<HTMLElement>("li[data-file]")].map(renderedUpload);
     const missing = this.list.querySelector(".failed");
     this.list.replaceChildren();
@@ -60,6 +66,11 @@ export class TicketFiles {
       this.say("Your message will be sent when the uploads finish.");
     });
     this.say(missingPictures(text, this.list));
+  }
+
+  /** The files in the order in which they will be sent, including those that are being uploaded. */
+  get chosen(): { name: string; size: number }[] {
+    return [...this.sizes.values()];
   }
 
   get uploading(): boolean {
@@ -112,7 +123,7 @@ export class TicketFiles {
 
   private show(li: HTMLElement, f: Uploaded): void {
     this.stored.set(li, f);
-    this.sizes.set(li, f.size);
+    this.sizes.set(li, f);
     li.replaceChildren(this.attached(f, () => this.remove(li, f.name)));
   }
 
@@ -145,9 +156,11 @@ export class TicketFiles {
   }
 
   private async add(file: File): Promise<void> {
-    const wrong = await fileProblem(file);
-    const sum = [...this.sizes.values()].reduce((a, b) => a + b, file.size);
-    if (wrong || sum > maxFile) {
+    const wrong = await fileProblem(file, this.limits.file);
+    const sum = this.chosen.reduce((total, f) => total + f.size, file.size);
+    if (wrong || sum > this.limits.total) {
+      const large = `is too large. Files can be up to ${this.limits.text}. Send a link instead, or a screenshot if it’s a photo.`;
+      const faults = { large, empty: "is empty.", failed: "can’t be read." };
       removePicture(this.text, file.name);
       return this.fail(`Not attached: ${file.name} ${faults[wrong || "large"]}`);
     }
@@ -161,7 +174,7 @@ export class TicketFiles {
     const row = uploadProgress({ url: "", name: file.name, type: file.type, size: file.size }, says, drop);
     li.append(row);
     this.list.append(li);
-    this.sizes.set(li, file.size);
+    this.sizes.set(li, file);
     const progress = (part: number) => {
       const bar = row.querySelector("progress");
       if (bar) bar.value = part;

@@ -69,7 +69,9 @@ class InlineChat {
 
   private build(): void {
     const { tag, wish } = choose(languages, option(this.script, "locale"));
-    const url = `${this.origin}/chat/${encodeURIComponent(this.department)}?lang=${wish}`;
+    const staff = option(this.script, "staff");
+    const query = new URLSearchParams({ lang: wish, ...(staff && { staff }) });
+    const url = `${this.origin}/chat/${encodeURIComponent(this.department)}?${query}`;
     const height = parseInt(option(this.script, "height"), 10) || defaultHeight;
 
     // A Content-Security-Policy does not restrict styles that are set through the CSSOM.
@@ -162,7 +164,11 @@ class InlineChat {
 
 function start(script: HTMLScriptElement): void {
   warnMisspelt(script);
-  const options = [option(script, "department"), choose(languages, option(script, "locale")).tag];
+  const options = [
+    option(script, "department"),
+    option(script, "staff"),
+    choose(languages, option(script, "locale")).tag,
+  ];
   embedOnce(script, "refdesk-inline", options, (): Embed => new InlineChat(script).element);
 }
 

@@ -8,6 +8,7 @@ import { warnInvalid, warnOnce } from "./warn";
 
 const names = [
   "department",
+  "staff",
   "name",
   "text",
   "color",

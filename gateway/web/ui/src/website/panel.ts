@@ -63,7 +63,7 @@ export function attach(me: Button, pressed: boolean): void {
   let blank = 0;
   let silence = 0; // timer that brings the button back if an error page has replaced the chat
 
-  const page = () => `${origin}/chat${department && "/" + encodeURIComponent(department)}?lang=${me.wish}`;
+  const page = () => `${origin}/chat${department && "/" + encodeURIComponent(department)}?lang=${me.wish}${me.staff || ""}`;
   const name = () => {
     const closed = running ? say.back + (me.suffix ?? "") : me.name;
     label.textContent = open ? say.close + (me.suffix ?? "") : closed;

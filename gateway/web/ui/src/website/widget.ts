@@ -29,6 +29,7 @@ const closedMs = 15 * 60_000; // for which the button trusts that chat is still 
 export interface Button extends Launcher {
   origin: string; // of the desk
   page: string; // address of the chat in a window of its own
+  staff?: string; // the end of its query, if the patron asks for a member of staff
   address?: string; // of the library's page, before its own scripts may change it
   lang: string; // of its texts
   wish: string; // the language that the page has asked for
@@ -65,6 +66,7 @@ function start(script: Script): void {
   if (there) return there.adopt?.(script);
   const origin = new URL(text("url") || script!.src).origin;
   const page = `${origin}/chat${department && "/" + encodeURIComponent(department)}`;
+  const staff = text("staff") && "&staff=" + encodeURIComponent(text("staff"));
   const address = location.href;
 
   /** Reports whether this button has a chat, or with any, whether a cookie or the page's address tells of one. */
@@ -96,7 +98,7 @@ function start(script: Script): void {
     const others = buttons();
     const { lang, wish, name } = words(others);
     const link = document.createElement("a");
-    Object.assign(link, { id: memory, lang, textContent: name, href: `${page}?lang=${wish}`, target: "_blank", rel: "noopener" });
+    Object.assign(link, { id: memory, lang, textContent: name, href: `${page}?lang=${wish}${staff}`, target: "_blank", rel: "noopener" });
     link.style.cssText = `position:fixed;right:0;bottom:${28 + 56 * others}px;z-index:999;padding:.7em 1.1em;background:${ownColor};color:#fff;font:600 medium/1.4 system-ui,sans-serif`;
     return document.body.appendChild(link);
   };
@@ -123,7 +125,7 @@ function start(script: Script): void {
       const { x, y, width, height } = button.getBoundingClientRect();
       if (!over && document.elementFromPoint(x + width / 2, y + height / 2) !== host) put(2147483000);
     };
-    const me: Button = { ...made, ...words(0), origin, page, address, memory, setting, settle, onChange: () => undefined };
+    const me: Button = { ...made, ...words(0), origin, page, staff, address, memory, setting, settle, onChange: () => undefined };
 
     const stood = !!script?.isConnected;
     /** Follows the settings and the page, which may both have changed. */

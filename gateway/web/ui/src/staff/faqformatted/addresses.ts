@@ -4,8 +4,14 @@
 // gateway/format/markdown/text_link.go recognises the same links in an FAQ that is sent as text.
 
 import { toURL } from "../faqaddress";
-import { decode, keepDialCodes, keepMailQuery, keepWebPrefix } from "./hiddenparts";
-import { type Line, type ShownAddress, type Span, slice, textOf, withSpans } from "./model";
+import { decode, keepDialCodes, keepMailQuery, keepWebPrefix, type ShownAddress } from "./hiddenparts";
+
+/** The attributes of a link's mark. */
+export interface Link {
+  readonly href: string; // "" while its words are no valid address
+  readonly address: ShownAddress | null; // editing it changes href
+  readonly isAddress: boolean; // the link's words are nothing but its address
+}
 
 const minPhoneDigits = 6; // from this length, the end of a number is taken for its local form
 const phoneNumber = /\+?\(?\p{Nd}(?:[\s().\u2010-\u2015-]{0,3}\p{Nd})*/gu;
@@ -53,10 +59,15 @@ function candidates(text: string, href: string): string[] {
 }
 
 /** Returns the address that a link's words show, if it is the link's own. */
-export function shownAddress(words: string, href: string): ShownAddress | undefined {
+function shownAddress(words: string, href: string): ShownAddress | undefined {
   const whole = isPhone(href) && !/^tel:/i.test(words) ? [] : [words.trim()];
   const text = [...whole, ...candidates(words, href)].find((part: string): boolean => namesTarget(part, href));
   return text === undefined ? undefined : { text, href };
+}
+
+export function newLink(words: string, href: string): Link {
+  const address = shownAddress(words, href) ?? null;
+  return { href, address, isAddress: address?.text === words.trim() };
 }
 
 /** Returns the URL for the words that replace a link's address, or "" if they are no address. */
@@ -77,35 +88,19 @@ function targetWithin(words: string, address: ShownAddress): string {
   return urls.find((url: string): boolean => url !== "" && kindOf(url) === kindOf(address.href)) ?? address.href;
 }
 
-const withHref = (spans: Span[], href: string): Span[] =>
-  spans.map((span: Span): Span => ({ ...span, marks: { ...span.marks, href } }));
-
-/** Retargets the spans of one link. before and after are the text next to it. */
-function retarget(spans: Span[], before: string, after: string): Span[] {
-  const { address, isAddress } = spans[0]?.marks ?? {};
-  const words = textOf({ spans });
-  if (!address) return spans;
-  if (!isAddress) return withHref(spans, targetWithin(words, address));
-  if (words.trim() === address.text) return withHref(spans, address.href);
+/**
+ * Returns where a link with these words leads, or "" for nowhere, and how many characters at their end are no
+ * part of it. before and after are the text next to it.
+ */
+export function retarget(link: Link, words: string, before: string, after: string): { href: string; unlinked: number } {
+  const { address, isAddress } = link;
+  if (!address) return { href: link.href, unlinked: 0 };
+  if (!isAddress) return { href: targetWithin(words, address), unlinked: 0 };
+  if (words.trim() === address.text) return { href: address.href, unlinked: 0 };
 
   // A sentence's punctuation is no part of an address, and a part of a phone number would dial another.
   const end = words.search(finalPunctuation);
   const url = correctedURL(words.slice(0, end), address);
   const isPartial = isPhone(url) && (/\p{Nd}[ ().-]{0,2}$/u.test(before) || /^[ ().-]{0,2}\p{Nd}/u.test(after));
-  return [...withHref(slice({ spans }, 0, end), isPartial ? "" : url), ...withHref(slice({ spans }, end), "")];
-}
-
-/** Makes each link whose words showed its address lead to what they now say, or nowhere. */
-export function retargetAddresses(line: Line): Line {
-  if (!line.spans.some((span: Span): unknown => span.marks.address)) return line;
-
-  const runs: Span[][] = [];
-  for (const span of line.spans) {
-    const run = runs.at(-1);
-    if (run && run[0]?.marks.address?.href === span.marks.address?.href) run.push(span);
-    else runs.push([span]);
-  }
-
-  const textAt = (index: number): string => textOf({ spans: runs[index] ?? [] });
-  return withSpans(line, ...runs.map((run: Span[], i: number): Span[] => retarget(run, textAt(i - 1), textAt(i + 1))));
+  return { href: isPartial ? "" : url, unlinked: words.length - end };
 }

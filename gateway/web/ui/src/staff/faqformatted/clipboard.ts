@@ -2,6 +2,10 @@
 
 // Copying, pasting and dragging. Foreign HTML never enters the page: it becomes Markdown, which the server renders.
 
+import { Fragment } from "prosemirror-model";
+import { type EditorState, Plugin, PluginKey, type Transaction } from "prosemirror-state";
+import { CellSelection } from "prosemirror-tables";
+import { Decoration, DecorationSet, type EditorView } from "prosemirror-view";
 import { kept } from "../../board/kept";
 import { newId } from "../../shared/api";
 import { setText } from "../../shared/dom";
@@ -9,34 +13,30 @@ import { pastedFiles } from "../../shared/file";
 import { convertPaste } from "../../textbox/paste";
 import { reportPictures } from "../../textbox/textbox";
 import { renderForEditor } from "../faqconvert";
-import { deleteSelection, deleteWholeLines, selectsWholeLines } from "./deletion";
-import type { Editor } from "./editor";
-import { copySelection, type Fragment, plainFragment, plainText } from "./fragment";
-import { insertFragment, resolvePlaceholder } from "./insertion";
-import {
-  boxOf,
-  compare,
-  isBlank,
-  isCollapsed,
-  objectChar,
-  randomId,
-  type State,
-  withCaret,
-  withLines,
-  withoutFinalBreak,
-} from "./model";
-import { positionAtPointer, readRange } from "./positions";
-import { readLines } from "./read";
-import { renderLines } from "./render";
-import { insertSpans } from "./typing";
+import { type Clip, copySelection, insertClip, plainClip, plainText } from "./clip";
+import { includesBreak, readSelection, typeText } from "./keys";
+import { clearSelection, isBlank, removeLines, selectsWholeLines, setCaret, withoutFinalBreak } from "./lines";
+import { fromHTML, nodes, schema, toHTML } from "./schema";
+import { removeRows } from "./tables";
 
 /** A copy from the editor. Its HTML carries the ID, since converting that would lose pictures and links to FAQs. */
 interface Copy {
   id: string;
-  fragment: Fragment;
+  blocks: unknown; // as JSON
+  whole: boolean;
 }
 
+/** The position of each paste that waits for the server. Its ID also names its undo step. */
+type Places = ReadonlyMap<string, number>;
+
 const keptCopy = "faq-copy"; // for pasting into another FAQ
+const places = new PluginKey<Places>("pastes");
+
+function placeholder(): HTMLElement {
+  const element = document.createElement("span");
+  element.dataset.placeholder = "";
+  return element;
+}
 
 /** Returns text on one line if all of it is embed code, which the server renders as a link. Otherwise it returns null. */
 function asEmbedCode(text: string): string | null {
@@ -45,154 +45,205 @@ function asEmbedCode(text: string): string | null {
   return isMarkup && /<(iframe|video|audio|embed)[ >]/i.test(line) ? line : null;
 }
 
-function removeSelection(state: State): State {
-  return selectsWholeLines(state) ? deleteWholeLines(state) : deleteSelection(withoutFinalBreak(state));
+function removeSelection(tr: Transaction): Transaction {
+  if (!selectsWholeLines(tr.selection)) clearSelection(tr);
+  else if (tr.selection instanceof CellSelection) removeRows(tr);
+  else removeLines(tr);
+  return tr;
 }
 
-/** Moves the selection's content to another state's caret. Both have the same lines. */
-function move(source: State, target: State): State {
-  const fragment = copySelection(source);
-  if (compare(target.from, source.from) < 0)
-    return insertFragment({ ...target, lines: removeSelection(source).lines }, fragment);
-  if (compare(target.from, source.to) <= 0) return source;
+/** Removes what was cut. A line stays if only its text was selected, or the next key would act on its neighbour. */
+function cutSelection(tr: Transaction): Transaction {
+  if (tr.selection instanceof CellSelection || includesBreak(tr.selection)) return removeSelection(tr);
 
-  const inserted = insertFragment(target, fragment);
-  const removed = removeSelection({ ...withoutFinalBreak(source), lines: inserted.lines });
-  return inserted.from.line === source.to.line ? removed : withLines(inserted, removed.lines);
+  clearSelection(tr);
+  return tr;
+}
+
+/** Moves or copies the selection to where it is dropped. */
+function dropSelection(view: EditorView, target: number, moves: boolean): void {
+  const { tr, selection } = view.state;
+  if (selection.empty || selection.ranges.some(({ $from, $to }): boolean => $from.pos <= target && target <= $to.pos))
+    return;
+
+  setCaret(tr, target);
+  insertClip(tr, copySelection(selection));
+
+  if (moves) {
+    const caret = tr.selection.from;
+    const inserted = tr.steps.length;
+    const source = withoutFinalBreak(selection).map(tr.doc, tr.mapping);
+
+    // Items go beside the target's item, which can be within the selection. Removing that would remove them too.
+    const isIntact = copySelection(source).blocks.eq(copySelection(selection).blocks);
+    if (isIntact) removeSelection(tr.setSelection(source));
+    setCaret(tr, tr.mapping.slice(inserted).map(caret), -1);
+  }
+  view.focus();
+  view.dispatch(tr);
 }
 
 export class Clipboard {
   private copy: Copy | null = null;
-  private cut: { before: State; after: State } | null = null;
-  private dragged: State | null = null;
+  private cut: { before: EditorState; after: EditorState } | null = null;
   private pending: Promise<unknown> = Promise.resolve();
 
-  /** note shows messages about a paste. */
-  constructor(
-    private readonly editor: Editor,
-    private readonly note: HTMLElement,
-  ) {
-    const { root } = editor;
-    root.addEventListener("copy", (e: ClipboardEvent): void => this.onCopy(e, false));
-    root.addEventListener("cut", (e: ClipboardEvent): void => this.onCopy(e, true));
-    root.addEventListener("paste", (e: ClipboardEvent): void => this.onPaste(e));
-    root.addEventListener("dragstart", (e: DragEvent): void => this.onDragStart(e));
-    root.addEventListener("drop", (e: DragEvent): void => this.onDrop(e));
-    root.addEventListener("dragend", (): void => {
-      this.dragged = null;
-    });
+  readonly plugin: Plugin<Places> = new Plugin<Places>({
+    key: places,
+    state: {
+      init: (): Places => new Map(),
+      apply: (tr: Transaction, old: Places): Places =>
+        tr.getMeta(places) ?? new Map([...old].map(([id, pos]) => [id, tr.mapping.map(pos, -1)])),
+    },
+    props: {
+      decorations(state: EditorState): DecorationSet {
+        const waiting = [...(places.getState(state) ?? [])];
+        return DecorationSet.create(
+          state.doc,
+          waiting.map(([key, pos]) => Decoration.widget(pos, placeholder, { key, side: -1 })),
+        );
+      },
+      handleDOMEvents: {
+        copy: (view, e): void => this.onCopy(view, e),
+        cut: (view, e): void => this.onCopy(view, e),
+        paste: (view, e): void => this.onPaste(view, e),
+        drop: (view, e): void => this.onDrop(view, e),
+        dragstart: readSelection,
+        dragover(view, e): void {
+          if (view.dragging) e.stopPropagation(); // or the page takes a dragged picture for a file to upload
+        },
+      },
+      handleDrop(view, e, slice, moved): boolean {
+        const target = view.posAtCoords({ left: e.clientX, top: e.clientY });
+        const isPicture = slice.size === 1 && slice.content.firstChild?.type === nodes.picture;
+        if (target && !isPicture) dropSelection(view, target.pos, Boolean(moved));
+        return !isPicture;
+      },
+    },
+  });
 
-    // Otherwise the page takes a dragged picture for a file to upload.
-    root.addEventListener("dragover", (e: DragEvent): void => {
-      if (this.dragged) e.stopPropagation();
-    });
-  }
+  /** note shows messages about a paste. afterComposition resolves when no input method is composing. */
+  constructor(
+    private readonly note: HTMLElement,
+    private readonly afterComposition: () => Promise<void>,
+  ) {}
 
   /** Resolves when no paste is waiting for the server. */
   async settled(): Promise<void> {
     await this.pending;
   }
 
-  private onCopy(e: ClipboardEvent, cuts: boolean): void {
-    const state = this.editor.current();
-    if (isCollapsed(state) || !e.clipboardData) return;
+  private onCopy(view: EditorView, e: ClipboardEvent): void {
+    readSelection();
+    const before = view.state;
+    if (before.selection.empty || !e.clipboardData) return;
 
-    const fragment = copySelection(state);
-    this.copy = { id: newId(), fragment };
+    const { blocks, whole } = copySelection(before.selection);
+    this.copy = { id: newId(), blocks: blocks.toJSON(), whole };
     kept.write(keptCopy, JSON.stringify(this.copy));
 
-    const holder = renderLines(fragment.lines);
+    const holder = toHTML(nodes.doc.create(null, blocks));
     holder.dataset.copy = this.copy.id;
     e.clipboardData.setData("text/html", holder.outerHTML);
-    e.clipboardData.setData("text/plain", plainText(fragment));
+    e.clipboardData.setData("text/plain", plainText(blocks));
     e.preventDefault();
 
-    this.cut = null;
-    if (!cuts) return;
-
-    const replaced = this.editor.currentToReplace();
-    this.editor.apply(replaced === state ? removeSelection(state) : replaced);
-    this.cut = { before: state, after: this.editor.current() };
+    if (e.type === "cut") view.dispatch(cutSelection(before.tr).scrollIntoView());
+    this.cut = e.type === "cut" ? { before, after: view.state } : null;
   }
 
-  private onPaste(e: ClipboardEvent): void {
+  private onPaste(view: EditorView, e: ClipboardEvent): void {
     e.preventDefault();
     if (!e.clipboardData) return;
 
-    const html = e.clipboardData.getData("text/html");
+    readSelection();
     const copy = this.copy ?? (JSON.parse(kept.read(keptCopy) || "null") as Copy | null);
-    const state = this.editor.currentToReplace();
-    if (!copy || !html.includes(copy.id)) {
-      if (pastedFiles(e).length === 0) this.insertForeign(state, e.clipboardData);
+    if (!copy?.blocks || !e.clipboardData.getData("text/html").includes(copy.id)) {
+      if (pastedFiles(e).length === 0) this.insertForeign(view, e.clipboardData);
       return;
     }
 
     // Pasting where something was just cut puts it back exactly.
-    const { before, after } = this.cut ?? {};
-    const putsBack =
-      before && after?.lines === state.lines && isCollapsed(state) && compare(after.from, state.from) === 0;
-    const end = before && withoutFinalBreak(before).to;
-    this.editor.apply(
-      putsBack && end ? withCaret(before.lines, end.line, end.offset) : insertFragment(state, copy.fragment),
-    );
+    const { tr, doc, selection } = view.state;
+    if (this.cut?.after.doc === doc && this.cut.after.selection.eq(selection)) {
+      const { before } = this.cut;
+      tr.replaceWith(0, doc.content.size, before.doc.content);
+      setCaret(tr, withoutFinalBreak(before.selection).to, -1);
+      view.dispatch(tr.scrollIntoView());
+    } else {
+      this.insert(view, { blocks: Fragment.fromJSON(schema, copy.blocks), whole: copy.whole });
+    }
   }
 
-  private insertForeign(state: State, data: DataTransfer): void {
+  /** Replaces the selection. Unformatted words are inserted as if they were typed. */
+  private insert(view: EditorView, clip: Clip): void {
+    const { tr } = view.state;
+    const line = clip.blocks.childCount === 1 && !clip.whole ? clip.blocks.child(0) : null;
+    const words = line?.type === nodes.line && line.childCount === 1 ? line.child(0) : null;
+
+    if (words?.text && words.marks.length === 0) {
+      typeText(tr, view.state, words.text);
+    } else {
+      clearSelection(tr);
+      insertClip(tr, clip);
+    }
+    view.dispatch(tr.scrollIntoView());
+  }
+
+  private onDrop(view: EditorView, e: DragEvent): void {
+    if (view.dragging) {
+      e.stopPropagation();
+      return;
+    }
+
+    e.preventDefault();
+    const { tr, selection } = view.state;
+    setCaret(tr, view.posAtCoords({ left: e.clientX, top: e.clientY })?.pos ?? selection.to);
+    view.focus();
+    view.dispatch(tr);
+    if (e.dataTransfer && !e.dataTransfer.types.includes("Files")) this.insertForeign(view, e.dataTransfer);
+  }
+
+  private insertForeign(view: EditorView, data: DataTransfer): void {
     const { text: converted, pictures } = convertPaste(data, "markdown");
-    const inCodeBlock = boxOf(state.lines[state.from.line], "pre") !== undefined;
-    const embedCode = inCodeBlock ? null : asEmbedCode(data.getData("text/plain"));
-    const markdown = embedCode ?? converted;
-    const plain = plainFragment(convertPaste(data, "plain").text ?? data.getData("text/plain"));
+    const inCodeBlock = view.state.selection.$from.node(-1)?.type === nodes.pre;
+    const markdown = (inCodeBlock ? null : asEmbedCode(data.getData("text/plain"))) ?? converted;
+    const plain = plainClip(convertPaste(data, "plain").text ?? data.getData("text/plain"));
     reportPictures(this.note, pictures);
 
     if (!markdown) {
-      this.editor.apply(insertFragment(state, plain));
+      this.insert(view, plain);
       return;
     }
 
-    const placeholder = randomId();
-    this.editor.apply(insertSpans(state, [{ text: objectChar, marks: {}, placeholder }]));
-
-    const finish = async (): Promise<void> => {
-      const rendered = await renderForEditor(markdown);
-      if (!rendered) setText(this.note, "Pasted as plain text, because the desk couldn’t format it.");
-
-      const lines = rendered ? readLines(rendered.content) : [];
-      const fragment = lines.every(isBlank) ? plain : { lines };
-      await this.editor.rewrite((at: State): State => resolvePlaceholder(at, placeholder, fragment));
-    };
-    this.pending = Promise.all([this.pending, finish()]);
+    const id = newId();
+    const { tr } = view.state;
+    clearSelection(tr);
+    const waiting = places.getState(view.state.apply(tr));
+    view.dispatch(tr.setMeta(places, new Map(waiting).set(id, tr.selection.from)).setMeta("undoStep", id));
+    this.pending = Promise.all([this.pending, this.finish(view, id, markdown, plain)]);
   }
 
-  private onDragStart(e: DragEvent): void {
-    const state = this.editor.current();
-    if (!(e.target instanceof HTMLImageElement)) {
-      this.dragged = isCollapsed(state) ? null : state;
-      if (!this.dragged) e.preventDefault(); // a link that is not selected
-      return;
-    }
+  /** Inserts a paste in its place once the server has rendered it. The user may have typed on. */
+  private async finish(view: EditorView, id: string, markdown: string, plain: Clip): Promise<void> {
+    const rendered = await renderForEditor(markdown);
+    await this.afterComposition();
 
-    const range = new Range();
-    range.selectNode(e.target);
-    const picture = readRange(this.editor.root, range);
-    const isSelected = picture && compare(state.from, picture.from) <= 0 && compare(picture.to, state.to) <= 0;
-    this.dragged = isSelected ? state : { ...state, ...picture };
-  }
+    const { tr, selection } = view.state;
+    const pos = places.getState(view.state)?.get(id);
+    if (pos === undefined) return; // another answer has been loaded
+    if (!rendered) setText(this.note, "Pasted as plain text, because the desk couldn’t format it.");
 
-  private onDrop(e: DragEvent): void {
-    const { editor, dragged } = this;
-    this.dragged = null;
-    e.preventDefault();
+    const doc = rendered && fromHTML(rendered.content);
+    setCaret(tr, pos);
+    insertClip(tr, doc && !isBlank(doc) ? { blocks: doc.content, whole: false } : plain);
+    if (selection.empty && selection.from === pos) tr.scrollIntoView();
+    else tr.setSelection(selection.map(tr.doc, tr.mapping));
 
-    const at = positionAtPointer(editor.root, e) ?? editor.current().to;
-    const target = withCaret(editor.lines, at.line, at.offset);
-    editor.run((): State => target);
-
-    if (dragged?.lines === editor.lines) {
-      e.stopPropagation();
-      editor.apply(e.ctrlKey || e.altKey ? insertFragment(target, copySelection(dragged)) : move(dragged, target));
-    } else if (e.dataTransfer && !e.dataTransfer.types.includes("Files")) {
-      this.insertForeign(target, e.dataTransfer);
-    }
+    // A later paste at the same place follows this one.
+    const waiting = new Map<string, number>();
+    for (const [other, at] of places.getState(view.state) ?? [])
+      if (other !== id) waiting.set(other, tr.mapping.map(at));
+    view.dispatch(tr.setMeta(places, waiting).setMeta("undoStep", id));
   }
 }

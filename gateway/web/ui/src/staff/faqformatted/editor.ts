@@ -1,177 +1,164 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// The formatted editor. Browsers disagree about how to edit HTML, so edits are functions from one State to
-// the next, and the page only shows the result.
+// The formatted editor: a ProseMirror view with this directory's schema and rules.
 
-import { selectsEverything } from "./deletion";
-import { type Direction, History } from "./history";
-import { compare, type Line, type Lines, lineAt, newLine, type State, textOf, withCaret } from "./model";
-import { readSelection, revealCaret, toPoint } from "./positions";
-import { readLines } from "./read";
-import { patch, renderLines } from "./render";
-import { normalize } from "./structure";
-import { insertText } from "./typing";
+import { closeHistory, history } from "prosemirror-history";
+import type { Node } from "prosemirror-model";
+import { EditorState, Plugin, type Transaction } from "prosemirror-state";
+import { tableEditing } from "prosemirror-tables";
+import { ReplaceStep } from "prosemirror-transform";
+import { EditorView } from "prosemirror-view";
+import { Clipboard } from "./clipboard";
+import { asCommand, keys } from "./keys";
+import { type Edit, isBlank } from "./lines";
+import { linkTyping, stylesAt } from "./links";
+import { applyTypedMarker } from "./listmarkers";
+import { repair } from "./repair";
+import { fromHTML, nodes, schema, toHTML } from "./schema";
 
-/** How the user made the selection, where that changes what an edit means. */
-export type Gesture = "" | "triple-click" | "select-all";
+/** ProseMirror reads the end of a composition within this time. */
+const compositionDelayMs = 30;
 
-/** Returns the state after the browser has changed the text of one line. */
-function withText(state: State, index: number, text: string): State {
-  const old = textOf(lineAt(state.lines, index));
-  const shorter = Math.min(old.length, text.length);
-  let start = 0;
-  let kept = 0;
-  while (start < Math.min(shorter, state.from.offset) && old[start] === text[start]) start++;
-  while (start + kept < shorter && old.at(-kept - 1) === text.at(-kept - 1)) kept++;
-  while (start + kept < shorter && old[start] === text[start]) start++;
+const isComposed = (tr: Transaction): boolean => Boolean(tr.getMeta("composition") ?? tr.getMeta("startsComposition"));
 
-  const replaced = { from: { line: index, offset: start }, to: { line: index, offset: old.length - kept } };
-  return insertText({ ...state, ...replaced }, text.slice(start, text.length - kept));
+/** Returns the name of a transaction's undo step. Adjacent edits with the same name share one, unless it is "". */
+function undoStepOf(tr: Transaction): string {
+  if (isComposed(tr)) return "typing";
+  if (tr.getMeta("uiEvent") !== "input" || !tr.docChanged) return tr.getMeta("undoStep") ?? "";
+  return tr.steps.some((step): boolean => step instanceof ReplaceStep && step.slice.size > 0) ? "typing" : "deleting";
+}
+
+/** Scrolls the caret's line into view, unless it is too tall. Unlike ProseMirror, this keeps it clear of the sticky Save bar. */
+function revealLine(view: EditorView): boolean {
+  const { $head } = view.state.selection;
+  const line = $head.parent.isTextblock ? view.nodeDOM($head.before()) : null;
+  if (!(line instanceof Element) || line.clientHeight >= view.dom.clientHeight) return false;
+
+  line.scrollIntoView({ block: "nearest" });
+  return true;
+}
+
+/** Returns an edit after which bold and italics are still switched on or off. */
+function keepingStyles(edit: Edit): Edit {
+  return (tr: Transaction): unknown => {
+    const styles = stylesAt(tr);
+    const result = edit(tr);
+    if (tr.docChanged && tr.selection.empty && !tr.storedMarksSet) tr.ensureMarks(styles);
+    return result;
+  };
 }
 
 /** It dispatches "edit" when the document changes, and "select" when that or the selection may have. */
 export class Editor extends EventTarget {
-  gesture: Gesture = "";
-  private state: State = withCaret([newLine()], 0);
-  private serialized: { lines: Lines; html: string } | null = null;
-  private history: History = new History();
-  private composition: Promise<void> | null = null;
-  private endComposition: () => void = (): void => {};
+  readonly clipboard: Clipboard;
+  private readonly view: EditorView;
+  private readonly plugins: Plugin[];
+  private serialized: { doc: Node; html: string } | null = null;
+  private undoStep: string = "";
 
-  constructor(readonly root: HTMLElement) {
+  /** note shows messages about a paste. */
+  constructor(
+    readonly root: HTMLElement,
+    note: HTMLElement,
+  ) {
     super();
-    document.addEventListener("selectionchange", (): void => {
-      if (!this.composition && readSelection(root)) this.dispatchEvent(new Event("select"));
+    this.clipboard = new Clipboard(note, (): Promise<void> => this.afterComposition());
+
+    // A repair would interrupt an input method, so it waits for the composition's end.
+    const repairs = new Plugin({
+      appendTransaction(all, _, state): Transaction | null {
+        const isDue = all.some((tr: Transaction): boolean => tr.docChanged && !isComposed(tr));
+        const tr = isDue ? repair(state.tr) : null;
+        return tr?.docChanged ? tr : null;
+      },
     });
+    root.addEventListener("compositionend", (e: CompositionEvent): void => void this.finishComposition(e.data));
+
+    const undo = history({ newGroupDelay: Number.POSITIVE_INFINITY });
+    this.plugins = [linkTyping, keys(), this.clipboard.plugin, undo, repairs, tableEditing()];
+    this.view = new EditorView(
+      { mount: root },
+      {
+        state: EditorState.create({ schema }),
+        handleScrollToSelection: revealLine,
+        dispatchTransaction: (tr: Transaction): void => this.dispatch(tr),
+      },
+    );
   }
 
-  get lines(): Lines {
-    return this.state.lines;
+  get state(): EditorState {
+    return this.view.state;
   }
 
+  get isEmpty(): boolean {
+    return isBlank(this.state.doc);
+  }
+
+  /** The HTML for markdown.FromEditor. Its links are right even during a composition. */
   get html(): string {
-    const { lines } = this.state;
-    if (this.serialized?.lines !== lines) this.serialized = { lines, html: renderLines(lines).innerHTML };
+    const { doc, tr } = this.state;
+    if (this.serialized?.doc !== doc) this.serialized = { doc, html: toHTML(repair(tr).doc).innerHTML };
     return this.serialized.html;
   }
 
-  get isComposing(): boolean {
-    return this.composition !== null;
+  /** Shows the server's HTML, or nothing, without a history. */
+  load(content: ParentNode | null): void {
+    this.show(content ? fromHTML(content) : nodes.doc.create(null, nodes.line.create()));
   }
 
-  /** Shows a document, without a history. */
-  load(lines: Lines): void {
-    this.history = new History();
-    this.state = normalize(withCaret(lines.length > 0 ? lines : [newLine()], 0));
-    this.show();
+  /** Shows a document from the JSON for state.doc, without a history. */
+  restore(json: unknown): void {
+    this.show(schema.nodeFromJSON(json));
   }
 
-  /** Returns the state with the page's selection. During a composition it is the state from before that. */
-  current(): State {
-    const selection = this.composition ? null : readSelection(this.root);
-    const { from, to } = this.state;
-    if (selection && (compare(selection.from, from) !== 0 || compare(selection.to, to) !== 0)) {
-      this.state = { lines: this.state.lines, ...selection };
-      this.history.endStep();
-    }
-    return this.state;
+  /** Takes the focus, and scrolls to the caret. */
+  focus(): void {
+    this.view.focus();
+    this.view.dispatch(this.state.tr.scrollIntoView());
   }
 
-  /** Returns the state for an edit that replaces the selection. Replacing everything starts afresh. */
-  currentToReplace(): State {
-    const state = this.current();
-    const isDeliberate = this.gesture === "select-all" || (state.to.line > state.from.line && this.gesture === "");
-    return isDeliberate && selectsEverything(state) ? withCaret([newLine()], 0) : state;
+  /** Runs a command of the toolbar or a dialog, and takes the focus back. */
+  run(edit: Edit): void {
+    this.view.focus();
+    asCommand(keepingStyles(edit))(this.state, this.view.dispatch);
   }
 
-  /** Ends the undo step, and any style that was switched on, because the user moves the caret. */
-  moveOn(gesture: Gesture = ""): void {
-    this.gesture = gesture;
-    if (this.composition) return;
-
-    this.state = { ...this.state, marks: undefined };
-    this.history.endStep();
-  }
-
-  /** Makes a state the current one, without showing it yet. kind is as for History.record. */
-  commit(next: State, kind: string = ""): void {
-    const edited = next.lines !== this.state.lines;
-    if (edited) this.history.record(this.state, kind);
-    else this.history.endStep();
-
-    this.state = edited ? normalize(next) : next;
-    this.gesture = "";
-  }
-
-  apply(next: State, kind: string = ""): void {
-    this.commit(next, kind);
-    this.show();
-  }
-
-  /** Runs a command of the toolbar or a dialog. */
-  run(command: (state: State) => State): void {
-    if (this.composition) this.acceptPageText();
-    const state = this.current();
-    this.root.focus({ preventScroll: true });
-    this.apply(command(state));
-  }
-
-  travel(direction: Direction): void {
-    this.state = this.history.move(direction, this.current()) ?? this.state;
-    this.show();
-  }
-
-  /** Changes the document and all its undo steps, once that cannot disturb an input method. */
-  async rewrite(change: (state: State) => State): Promise<void> {
-    while (this.composition) await this.composition;
-
-    const apply = (state: State): State => {
-      const next = change(state);
-      return next === state ? state : normalize(next);
-    };
-    this.history.rewrite(apply);
-    this.state = apply(this.current());
-    this.show();
-  }
-
-  /** Leaves the page to an input method, whose composition would end with any change to it. */
-  startComposition(): void {
-    this.current();
-    this.composition ??= new Promise((resolve): void => {
-      this.endComposition = resolve;
-    });
-  }
-
-  /** Takes over text that the browser has put into the page by itself. */
-  acceptPageText(): void {
-    const { lines } = this.state;
-    const shown = readLines(this.root);
-    const selection = readSelection(this.root);
-    this.composition = null;
-    this.endComposition();
-
-    if (shown.length === lines.length) {
-      const accept = (state: State, line: Line, index: number): State =>
-        textOf(line) === textOf(lineAt(lines, index)) ? state : withText(state, index, textOf(line));
-      this.apply({ ...shown.reduce(accept, this.state), ...selection }, "typing");
-    } else {
-      const all = shown.length > 0 ? shown : [newLine()];
-      this.apply(withCaret(all, Math.min(selection?.to.line ?? 0, all.length - 1), selection?.to.offset));
-    }
-  }
-
-  /** Brings the page up to date. */
-  show(): void {
-    const { lines, from, to } = this.state;
-    patch(this.root, renderLines(lines));
-
-    if (document.activeElement === this.root) {
-      getSelection()?.setBaseAndExtent(...toPoint(this.root, from), ...toPoint(this.root, to));
-      revealCaret(this.root, to);
-    } else if (readSelection(this.root)) {
-      getSelection()?.removeAllRanges(); // it is stale, and setting it would move the focus
-    }
+  private show(loaded: Node): void {
+    const { doc } = repair(EditorState.create({ doc: loaded }).tr);
+    this.view.updateState(EditorState.create({ doc, plugins: this.plugins }));
     this.dispatchEvent(new Event("edit"));
     this.dispatchEvent(new Event("select"));
+  }
+
+  private dispatch(tr: Transaction): void {
+    const { doc } = this.state;
+    const step = undoStepOf(tr);
+    if (tr.getMeta("addToHistory") !== false) {
+      if (step === "" || step !== this.undoStep) closeHistory(tr);
+      this.undoStep = step;
+    }
+
+    this.view.updateState(this.state.apply(tr));
+    if (this.state.doc !== doc) this.dispatchEvent(new Event("edit"));
+    this.dispatchEvent(new Event("select"));
+    if (step === "typing" && !isComposed(tr)) this.applyMarker();
+  }
+
+  /** Starts a list if the caret follows a marker. That is a step of its own, so Undo brings the text back. */
+  private applyMarker(): void {
+    asCommand(keepingStyles(applyTypedMarker))(this.state, this.view.dispatch);
+  }
+
+  private async afterComposition(): Promise<void> {
+    while (this.view.composing) await new Promise((resolve): number => setTimeout(resolve, compositionDelayMs));
+  }
+
+  private async finishComposition(text: string): Promise<void> {
+    await new Promise((resolve): number => setTimeout(resolve, compositionDelayMs));
+    if (this.view.composing) return;
+
+    const tr = repair(this.state.tr);
+    if (tr.docChanged) this.view.dispatch(tr.setMeta("addToHistory", false));
+    if (text.endsWith(" ") && this.undoStep === "typing") this.applyMarker();
   }
 }

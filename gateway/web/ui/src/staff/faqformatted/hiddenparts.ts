@@ -3,7 +3,11 @@
 // A link's words can leave out parts of its target, such as a country code or "www.". A corrected address keeps
 // those that still belong to it. Each function takes the URL for the corrected words, and the link as it was.
 
-import type { ShownAddress } from "./model";
+/** A link's address as its words spelled it before any edit, and where that led. */
+export interface ShownAddress {
+  readonly text: string;
+  readonly href: string;
+}
 
 const dialPrefix = /^\+?0*/;
 const countryCode = /^(\+|00)\d{1,3}$/;

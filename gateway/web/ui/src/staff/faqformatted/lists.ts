@@ -1,148 +1,120 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Moves lines into and out of lists, and items between levels. An item's box directly follows its list's.
+// Lists and headings: what the toolbar's buttons do to the selected lines.
 
-import {
-  type Box,
-  boxOf,
-  extentOf,
-  isBlank,
-  isIn,
-  isList,
-  isPictureLine,
-  type Line,
-  type Lines,
-  lineAt,
-  newBox,
-  replaceLines,
-} from "./model";
+import type { Attrs, Node, NodeType, ResolvedPos } from "prosemirror-model";
+import { liftListItem, sinkListItem } from "prosemirror-schema-list";
+import { type EditorState, TextSelection, type Transaction } from "prosemirror-state";
+import { isBlank, isList, isPictureLine, runCommand, selectedLines, setCaret, withoutFinalBreak } from "./lines";
+import { nodes } from "./schema";
 
-export type ListTag = "ul" | "ol";
+type Selected = Pick<EditorState, "doc" | "selection">;
 
-/** Returns the position of a line's innermost item among its boxes, or -1. */
-export function itemDepth(line: Line | undefined): number {
-  return line?.boxes.findLastIndex((box: Box): boolean => box.tag === "li") ?? -1;
+/** It is random, so that the series of a restored draft cannot collide with new ones. */
+export const newSeries = (): number => Math.random();
+
+/** Returns the number that an item after a numbered list's last would have. */
+export const nextNumber = (list: Node): number => list.attrs.start + list.childCount;
+
+/** Returns the depth of the innermost list around a position, or 0. */
+export function listDepth($at: ResolvedPos): number {
+  let depth = $at.depth;
+  while (depth > 0 && !isList($at.node(depth))) depth--;
+  return depth;
 }
 
-export const listOf = (line: Line | undefined): Box | undefined => line?.boxes[itemDepth(line) - 1];
+export const indent = (tr: Transaction): boolean => runCommand(tr, sinkListItem(nodes.li));
+export const outdent = (tr: Transaction): boolean => runCommand(tr, liftListItem(nodes.li));
 
-function mapBoxes(lines: Lines, [start, end]: [number, number], change: (boxes: readonly Box[]) => Box[]): Lines {
-  return lines.map(
-    (line: Line, i: number): Line => (i >= start && i < end ? { ...line, boxes: change(line.boxes) } : line),
-  );
+/** Returns the list above a line, if only pictures and empty lines are between them, and those lines. */
+export function listAbove($line: ResolvedPos): { list: Node; end: number; between: Node[] } | null {
+  const container = $line.node(-1);
+  const isFiller = (node: Node): boolean => node.type === nodes.line && node.textContent.trim() === "";
+
+  let index = $line.index(-1);
+  while (index > 0 && isFiller(container.child(index - 1))) index--;
+
+  const list = container.maybeChild(index - 1);
+  const between = container.children.slice(index, $line.index(-1));
+  return list && isList(list) ? { list, end: $line.posAtIndex(index, -1), between } : null;
 }
 
-function itemExtent(lines: Lines, index: number): [number, number] {
-  return extentOf(lines, index, boxOf(lines[index], "li"));
+/** Makes a line an item. It continues a list that it touches, or that only that list's pictures separate it from. */
+export function wrapLine(tr: Transaction, $line: ResolvedPos, type: NodeType, attrs: Attrs | null = null): void {
+  const above = listAbove($line);
+  const pictures = above?.between.filter(isPictureLine) ?? [];
+  const continues =
+    above?.list.type === type && attrs?.start !== 1 && (above.between.length === 0 || pictures.length > 0);
+  const own = continues ? above.list.attrs : { series: newSeries(), ...attrs };
+
+  const below = tr.doc.nodeAt($line.after());
+  if (type === nodes.ol && below?.type === type) tr.setNodeAttribute($line.after(), "series", own.series);
+
+  const range = tr.doc.resolve($line.pos).blockRange();
+  if (range) tr.wrap(range, [{ type, attrs: own }, { type: nodes.li }]);
+  if (continues) tr.delete(above.end, $line.before()).insert(above.end - 2, pictures);
 }
 
-export function isNested(line: Line): boolean {
-  return line.boxes[itemDepth(line) - 2]?.tag === "li";
+/** Runs an edit on each of some lines, from the last to the first, and keeps the selection. */
+function editLines(tr: Transaction, lines: ResolvedPos[], edit: () => void): void {
+  const first = tr.steps.length;
+  const { selection } = tr;
+  for (const $line of lines.toReversed()) {
+    setCaret(tr, tr.mapping.slice(first).map($line.pos));
+    edit();
+  }
+  tr.setSelection(selection.map(tr.doc, tr.mapping.slice(first)));
 }
 
-/** Reports whether an item has another above it at its level, under which it can move. */
-export function canIndent(lines: Lines, index: number): boolean {
-  const depth = itemDepth(lines[index]);
-  const above = lines[itemExtent(lines, index)[0] - 1];
-  return depth >= 0 && isIn(above, listOf(lines[index]));
+function leaveLists(tr: Transaction): void {
+  while (listDepth(tr.selection.$from) > 0 && outdent(tr));
 }
 
-/** Moves an item under the one above. Without a tag, it joins any sublist that is there. */
-export function indent(lines: Lines, index: number, tag?: ListTag): Lines {
-  if (!canIndent(lines, index)) return lines;
-
-  const depth = itemDepth(lines[index]);
-  const extent = itemExtent(lines, index);
-  const above = lineAt(lines, extent[0] - 1).boxes;
-  const existing = above[depth + 1];
-  const joins = existing && isList(existing) && (!tag || existing.tag === tag);
-  const sublist = joins ? existing : newBox(tag ?? listOf(lines[index])?.tag ?? "ul");
-  return mapBoxes(lines, extent, (boxes) => [...above.slice(0, depth + 1), sublist, ...boxes.slice(depth)]);
+export function isInList(state: Selected, type: NodeType): boolean {
+  const lines = selectedLines(state);
+  return lines.length > 0 && lines.every(($line): boolean => $line.node(listDepth($line)).type === type);
 }
 
-/** Moves an item up a level, or out of its list, whose numbers then continue below it. */
-export function outdent(lines: Lines, index: number): Lines {
-  const line = lineAt(lines, index);
-  const depth = itemDepth(line);
-  const [list, item] = [line.boxes[depth - 1], line.boxes[depth]];
-  if (!list || !item) return lines;
-
-  const [start, end] = itemExtent(lines, index);
-  if (!isNested(line)) {
-    return mapBoxes(lines, [start, end], (boxes) => {
-      const rest = boxes.slice(depth + 1);
-      return [...boxes.slice(0, depth - 1), ...(rest[0]?.tag === list.tag ? [list, ...rest.slice(1)] : rest)];
-    });
+export function toggleList(tr: Transaction, type: NodeType): void {
+  const lines = selectedLines(tr);
+  if (isInList(tr, type)) {
+    editLines(tr, lines, (): void => leaveLists(tr));
+    return;
   }
 
-  // What follows it within its parent now belongs to it.
-  const [, parentEnd] = extentOf(lines, index, line.boxes[depth - 2]);
-  const ownSublist = lineAt(lines, end - 1).boxes[depth + 1];
-  const sublist = ownSublist?.tag === list.tag ? ownSublist : newBox(list.tag);
-  const outer = [...line.boxes.slice(0, depth - 2), item];
-  const moved = mapBoxes(lines, [start, end], (boxes) => [...outer, ...boxes.slice(depth + 1)]);
-  return mapBoxes(moved, [end, parentEnd], (boxes) => [
-    ...outer,
-    ...boxes.slice(depth - 1).map((box: Box): Box => (box.id === list.id ? sublist : box)),
-  ]);
+  for (const [index, { pos }] of lines.entries()) {
+    const $line = tr.doc.resolve(tr.mapping.map(pos));
+    const depth = listDepth($line);
+    if (depth > 0) {
+      if ($line.node(depth).type !== type) tr.setNodeMarkup($line.before(depth), type, {});
+      continue;
+    }
+
+    // Empty lines between the new items would split their list.
+    const above = index > 0 ? listAbove($line) : null;
+    if (above?.between.every(isBlank)) tr.delete(above.end, $line.before());
+
+    const start = tr.mapping.map(pos);
+    tr.setBlockType(start, start, nodes.line);
+    wrapLine(tr, tr.doc.resolve(start), type);
+  }
 }
 
-export function leaveLists(lines: Lines, index: number): Lines {
-  return itemDepth(lines[index]) < 0 ? lines : leaveLists(outdent(lines, index), index);
+/** Indents or outdents the selected items. */
+export function changeLevel(tr: Transaction, deeper: boolean): boolean {
+  if (tr.selection instanceof TextSelection) tr.setSelection(withoutFinalBreak(tr.selection));
+  return deeper ? indent(tr) : outdent(tr);
 }
 
-/** Puts an item into another list at its level. */
-export function moveToList(lines: Lines, index: number, list: Box): Lines {
-  const depth = itemDepth(lines[index]);
-  return mapBoxes(lines, itemExtent(lines, index), (boxes) => [
-    ...boxes.slice(0, depth - 1),
-    list,
-    ...boxes.slice(depth),
-  ]);
+export function isHeading(state: Selected): boolean {
+  const lines = selectedLines(state);
+  return lines.length > 0 && lines.every(($line): boolean => $line.parent.type === nodes.heading);
 }
 
-/** Gives an item of a numbered list another number, from which the items after it count on. */
-export function renumber(lines: Lines, index: number, number: number): Lines {
-  const old = listOf(lines[index]);
-  const list = newBox("ol", number);
-  const [, end] = extentOf(lines, index, old);
-  return mapBoxes(lines, [index, end], (boxes) => boxes.map((box: Box): Box => (box.id === old?.id ? list : box)));
-}
-
-/** Replaces a list's box in all its lines. */
-export function replaceList(lines: Lines, old: Box | undefined, list: Box): Lines {
-  return mapBoxes(lines, [0, lines.length], (boxes) => boxes.map((box: Box): Box => (box.id === old?.id ? list : box)));
-}
-
-/** Returns the index of the nearest line above that is in a list or has words, or -1. */
-function lastWordsAbove(lines: Lines, index: number): number {
-  return lines
-    .slice(0, index)
-    .findLastIndex((line: Line): boolean => itemDepth(line) >= 0 || !(isBlank(line) || isPictureLine(line)));
-}
-
-/**
- * Makes a line an item. It continues the list above, also across pictures, which join that list's last
- * item. A given list is continued across anything.
- */
-export function toItem(lines: Lines, index: number, tag: ListTag, given?: Box): Lines {
-  const line = lineAt(lines, index);
-  const depth = line.boxes.length;
-  const aboveIndex = lastWordsAbove(lines, index);
-  const above = lines[aboveIndex]?.boxes ?? [];
-  const between = lines.slice(aboveIndex + 1, index);
-  const pictures = between.filter(isPictureLine);
-
-  const neighbour = above[depth]?.tag === tag ? above[depth] : undefined;
-  const joins = neighbour && (given ? given.id === neighbour.id : between.length === 0 || pictures.length > 0);
-  const list = joins ? neighbour : (given ?? newBox(tag));
-  const item: Line = { ...line, tag: "div", boxes: [...line.boxes, list, newBox("li")] };
-
-  const adopted = pictures.map((picture: Line): Line => ({ ...picture, boxes: above.slice(0, depth + 2) }));
-  const edited = joins
-    ? replaceLines(lines, aboveIndex + 1, index + 1, ...adopted, item)
-    : replaceLines(lines, index, index + 1, item);
-
-  const below = lines[index + 1]?.boxes[depth];
-  return below?.tag === tag ? replaceList(edited, below, list) : edited;
+export function toggleHeading(tr: Transaction): void {
+  const type = isHeading(tr) ? nodes.line : nodes.heading;
+  editLines(tr, selectedLines(tr), (): void => {
+    if (type === nodes.heading) leaveLists(tr);
+    tr.setBlockType(tr.selection.from, tr.selection.from, type);
+  });
 }

@@ -2,70 +2,57 @@
 
 // Adding and describing pictures.
 
-import { canIndent, itemDepth } from "./lists";
-import {
-  isBlank,
-  type Line,
-  lengthOf,
-  lineAt,
-  objectChar,
-  replaceLines,
-  type Span,
-  type State,
-  selectedSpans,
-  startsItem,
-  withCaret,
-  withoutFinalBreak,
-} from "./model";
-import { clearSelection, insertSpans, splitLine } from "./typing";
-
-export function pictureSpan(id: string, alt: string): Span {
-  return { text: objectChar, marks: {}, picture: { id, alt } };
-}
+import type { Node } from "prosemirror-model";
+import { NodeSelection, type Selection, type Transaction } from "prosemirror-state";
+import { atLineEnd, clearSelection, isBlank, isPictureLine, setCaret, splitLine, startsItem } from "./lines";
+import { listAbove } from "./lists";
+import { nodes, picturePath } from "./schema";
 
 /** Returns the picture that is all of the selection. */
-export function selectedPicture(state: State): Span | undefined {
-  const spans = selectedSpans(state);
-  return spans.length === 1 && spans[0]?.picture ? spans[0] : undefined;
+export function selectedPicture({ $from, from, to }: Selection): Node | null {
+  return to === from + 1 && $from.nodeAfter?.type === nodes.picture ? $from.nodeAfter : null;
 }
 
-export function describePicture(state: State, alt: string): State {
-  const span = selectedPicture(state);
-  if (!span?.picture) return state;
+export function describePicture(tr: Transaction, alt: string): void {
+  const { from } = tr.selection;
+  if (!selectedPicture(tr.selection)) return;
 
-  const { from, to } = withoutFinalBreak(state);
-  return { ...insertSpans(state, [{ ...span, picture: { ...span.picture, alt } }]), from, to };
+  tr.setNodeAttribute(from, "alt", alt);
+  tr.setSelection(NodeSelection.create(tr.doc, from));
+}
+
+/** Reports whether the caret is after a picture that has its line to itself, so that text belongs on the next. */
+export function followsPicture({ $from, empty }: Selection): boolean {
+  return empty && atLineEnd($from) && $from.parent.childCount === 1 && isPictureLine($from.parent);
 }
 
 /** Makes the caret's line part of the step above, if it is an empty step or is between steps. */
-function joinStepAbove(state: State): State {
-  const { lines, from } = state;
-  const line = lineAt(lines, from.line);
-  if (!isBlank(line)) return state;
+function joinStepAbove(tr: Transaction): void {
+  const { $from } = tr.selection;
+  if (!isBlank($from.parent)) return;
 
-  if (startsItem(lines, from.line) && canIndent(lines, from.line)) {
-    const boxes = lineAt(lines, from.line - 1).boxes.slice(0, line.boxes.length);
-    return withCaret(replaceLines(lines, from.line, from.line + 1, { ...line, boxes, spans: [] }), from.line);
+  if (startsItem($from)) {
+    if ($from.index(-2) > 0) tr.join($from.before(-1));
+    return;
   }
 
-  const isContent = (other: Line): boolean => !isBlank(other) || other.boxes.length > 0;
-  const above = lines.slice(0, from.line).findLastIndex(isContent);
-  const below = lines.findIndex((other: Line, index: number): boolean => index > from.line && isContent(other));
-  const list = lines[above]?.boxes[0];
-  const isBetweenSteps =
-    line.boxes.length === 0 && itemDepth(lines[above]) >= 0 && list?.id === lines[below]?.boxes[0]?.id;
-  if (!isBetweenSteps) return state;
+  const above = listAbove($from);
+  const below = tr.doc.nodeAt($from.after());
+  const isBetweenSteps = above && below?.type === above.list.type && below.attrs.series === above.list.attrs.series;
+  if (!isBetweenSteps || !above.between.every(isBlank)) return;
 
-  const boxes = lineAt(lines, above).boxes.slice(0, itemDepth(lines[above]) + 1);
-  return withCaret(replaceLines(lines, above + 1, below, { ...line, boxes, spans: [] }), above + 1);
+  tr.delete(above.end, $from.after()).insert(above.end - 2, nodes.line.create());
+  setCaret(tr, above.end - 1);
 }
 
 /** Inserts a picture on a line of its own, and puts the caret after it. */
-export function insertPicture(state: State, picture: Span): State {
-  let at = joinStepAbove(clearSelection(state));
-  if (at.from.offset > 0) at = splitLine(at);
+export function insertPicture(tr: Transaction, id: string, alt: string): void {
+  clearSelection(tr);
+  joinStepAbove(tr);
+  if (tr.selection.$from.parentOffset > 0) splitLine(tr);
 
-  const inserted = insertSpans(at, [picture]);
-  const hasTail = inserted.from.offset < lengthOf(lineAt(inserted.lines, inserted.from.line));
-  return hasTail ? { ...inserted, lines: splitLine(inserted).lines } : inserted;
+  tr.insert(tr.selection.from, nodes.picture.create({ src: picturePath + id, alt }));
+  const { $from } = tr.selection;
+  if (!atLineEnd($from)) splitLine(tr);
+  setCaret(tr, $from.pos);
 }

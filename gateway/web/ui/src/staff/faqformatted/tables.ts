@@ -1,83 +1,31 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Rows and cells. A cell's lines have its table, row and cell as their innermost boxes.
+// Adding and removing rows. The caret stays in the table, so that the buttons do too.
 
-import {
-  type Box,
-  boxOf,
-  endOf,
-  extentOf,
-  isBlank,
-  isIn,
-  type Line,
-  type Lines,
-  lineAt,
-  newBox,
-  newLine,
-  replaceLines,
-  type State,
-  withCaret,
-} from "./model";
+import type { Selection, Transaction } from "prosemirror-state";
+import { addRowAfter, cellAround, deleteRow } from "prosemirror-tables";
+import { isBlank, removeBlock, runCommand, setCaret } from "./lines";
 
-export function rowExtent(lines: Lines, index: number): [number, number] {
-  return extentOf(lines, index, boxOf(lines[index], "tr"));
+export function isInEmptyRow({ $from }: Selection): boolean {
+  const $cell = cellAround($from);
+  return $cell !== null && isBlank($cell.parent);
 }
 
-export function columnCount(lines: Lines, index: number): number {
-  return new Set(lines.slice(...rowExtent(lines, index)).map((line: Line): unknown => boxOf(line, "td")?.id)).size;
+export function addRow(tr: Transaction): void {
+  const ends = tr.selection.ranges.map(({ $from }): number => cellAround($from)?.after() ?? 0);
+  if (runCommand(tr, addRowAfter)) setCaret(tr, Math.max(...ends));
 }
 
-function emptyCells(row: readonly Box[], count: number): Line[] {
-  return Array.from({ length: count }, (): Line => newLine([], [...row, newBox("td")]));
-}
+export function removeRows(tr: Transaction): void {
+  const $cell = cellAround(tr.selection.$from);
+  if (!$cell) return;
 
-/** Adds empty cells to the rows that are shorter than others of their table. */
-export function fillRows(lines: Lines): Lines {
-  const endsRow = (line: Line, index: number): boolean =>
-    !!boxOf(line, "tr") && !isIn(lines[index + 1], boxOf(line, "tr"));
-  const widths = new Map<number | undefined, number>();
-  for (const [index, line] of lines.entries()) {
-    const table = boxOf(line, "table")?.id;
-    if (endsRow(line, index)) widths.set(table, Math.max(widths.get(table) ?? 0, columnCount(lines, index)));
+  const table = $cell.before(-1);
+  const row = Math.min(...tr.selection.ranges.map(({ $from }): number => cellAround($from)?.before() ?? 0));
+  if (runCommand(tr, deleteRow)) {
+    setCaret(tr, row, tr.doc.resolve(row).nodeAfter ? 1 : -1);
+  } else {
+    removeBlock(tr, table); // deleteRow refuses to remove all rows
+    setCaret(tr, Math.min(table, tr.doc.content.size));
   }
-
-  return lines.flatMap((line: Line, index: number): Line[] => {
-    const missing = endsRow(line, index) ? (widths.get(boxOf(line, "table")?.id) ?? 0) - columnCount(lines, index) : 0;
-    return [line, ...emptyCells(line.boxes.slice(0, -1), missing)];
-  });
-}
-
-export function addRow(state: State): State {
-  const { lines, from } = state;
-  const line = lineAt(lines, from.line);
-  if (!boxOf(line, "td")) return state;
-
-  const [, end] = rowExtent(lines, from.line);
-  const cells = emptyCells([...line.boxes.slice(0, -2), newBox("tr")], columnCount(lines, from.line));
-  return withCaret(replaceLines(lines, end, end, ...cells), end);
-}
-
-export function isRowEmpty({ lines, from }: State): boolean {
-  return lines.slice(...rowExtent(lines, from.line)).every(isBlank);
-}
-
-export function removeRow(state: State): State {
-  const { lines, from } = state;
-  const table = boxOf(lines[from.line], "table");
-  if (!table) return state;
-
-  // The caret stays in the table, so that the button does too.
-  const [start, end] = rowExtent(lines, from.line);
-  const wasLast = !isIn(lines[end], table) && isIn(lines[start - 1], table);
-  return withCaret(replaceLines(lines, start, end), wasLast ? rowExtent(lines, start - 1)[0] : start);
-}
-
-/** Selects the next or previous cell's content. It returns null at the table's edge. */
-export function selectCell({ lines, from }: State, forwards: boolean): State | null {
-  const [start, end] = extentOf(lines, from.line, boxOf(lines[from.line], "td"));
-  const index = forwards ? end : start - 1;
-  if (!isIn(lines[index], boxOf(lines[from.line], "table"))) return null;
-
-  const [first, after] = extentOf(lines, index, boxOf(lines[index], "td"));
-  return { lines, from: { line: first, offset: 0 }, to: endOf(lines, after - 1) };
 }

@@ -2,87 +2,98 @@
 
 // Connects the toolbar and its dialogs to the formatted editor, while that is shown.
 
+import { toggleMark } from "prosemirror-commands";
+import type { MarkType, Node, NodeType } from "prosemirror-model";
+import type { EditorState } from "prosemirror-state";
+import { isInTable } from "prosemirror-tables";
 import { $, setText } from "../../shared/dom";
 import { shortcutKey } from "../../textbox/undo";
+import { announce } from "../announce";
 import { editDescription } from "../faqimage";
 import type { LinkDialog } from "../faqlink";
 import { formatButton, shortcuts } from "../faqtoolbar";
 import type { Editor } from "./editor";
-import { linkAt, selectLinkText, setLink } from "./links";
-import { changeLevel, isInList, toggleList } from "./listbuttons";
-import { itemDepth } from "./lists";
-import { boxOf, objectChar, type State, selectedSpans, textOf, withLines } from "./model";
+import { readSelection } from "./keys";
+import { type Edit, runCommand } from "./lines";
+import { linkAt, linkText, setLink, stylesAt } from "./links";
+import { changeLevel, isHeading, isInList, listDepth, toggleHeading, toggleList } from "./lists";
 import { describePicture, selectedPicture } from "./pictures";
-import { picturePath } from "./render";
-import { hasStyle, isHeading, toggleHeading, toggleStyle } from "./styles";
-import { addRow, removeRow } from "./tables";
+import { marks, nodes } from "./schema";
+import { addRow, removeRows } from "./tables";
 
-interface Command {
-  run: (state: State) => State;
-  isOn?: (state: State) => boolean;
-  isOffered?: (state: State) => boolean;
+interface Button {
+  run: Edit;
+  isOn?: (state: EditorState) => boolean;
+  isOffered?: (state: EditorState) => boolean;
 }
 
-const inList = ({ lines, from }: State): boolean => itemDepth(lines[from.line]) >= 0;
-const inTable = ({ lines, from }: State): boolean => boxOf(lines[from.line], "td") !== undefined;
+/** Reports whether all the selected words have a style, or else what is typed next. */
+function hasStyle(state: EditorState, style: MarkType): boolean {
+  const words: Node[] = [];
+  state.selection.content().content.descendants((node: Node): void => {
+    if (node.text?.trim()) words.push(node);
+  });
 
-const commands: Record<string, Command> = {
-  bold: { run: (state) => toggleStyle(state, "bold"), isOn: (state) => hasStyle(state, "bold") },
-  italic: { run: (state) => toggleStyle(state, "italic"), isOn: (state) => hasStyle(state, "italic") },
+  if (words.length === 0) return style.isInSet(stylesAt(state)) !== undefined;
+  return words.every((node: Node): unknown => style.isInSet(node.marks));
+}
+
+const styleButton = (style: MarkType): Button => ({
+  run: (tr) => runCommand(tr, toggleMark(style, null, { removeWhenPresent: false })),
+  isOn: (state) => hasStyle(state, style),
+});
+const listButton = (type: NodeType): Button => ({
+  run: (tr) => toggleList(tr, type),
+  isOn: (state) => isInList(state, type),
+});
+const inList = ({ selection }: EditorState): boolean => listDepth(selection.$from) > 0;
+
+const commands: Record<string, Button> = {
+  bold: styleButton(marks.bold),
+  italic: styleButton(marks.italic),
   heading: { run: toggleHeading, isOn: isHeading },
-  bullets: { run: (state) => toggleList(state, "ul"), isOn: (state) => isInList(state, "ul") },
-  numbers: { run: (state) => toggleList(state, "ol"), isOn: (state) => isInList(state, "ol") },
-  indent: { run: (state) => changeLevel(state, true), isOffered: inList },
-  outdent: { run: (state) => changeLevel(state, false), isOffered: inList },
-  "add-row": { run: addRow, isOffered: inTable },
-  "remove-row": { run: removeRow, isOffered: inTable },
+  bullets: listButton(nodes.ul),
+  numbers: listButton(nodes.ol),
+  indent: { run: (tr) => changeLevel(tr, true), isOffered: inList },
+  outdent: { run: (tr) => changeLevel(tr, false), isOffered: inList },
+  "add-row": { run: addRow, isOffered: isInTable },
+  "remove-row": { run: removeRows, isOffered: isInTable },
 };
 
-/** Returns a function that runs a command on the selection as it is now. A dialog loses the selection. */
-export function holdSelection(editor: Editor): (command?: (state: State) => State) => void {
-  const held = editor.current();
-  return (command = (state: State): State => state): void =>
-    editor.run((): State => command(withLines(held, editor.lines)));
-}
-
 function editLink(editor: Editor, dialog: LinkDialog): void {
-  const selected = selectLinkText(editor.current());
-  const label = textOf({ spans: selectedSpans(selected) }).replaceAll(objectChar, "");
-  const href = linkAt(selected)?.href ?? "";
-  const isExisting = href !== "" && selectedSpans(selected).length > 0;
-  const wasAddress = selectedSpans(selected)[0]?.marks.isAddress;
-  const resume = holdSelection(editor);
+  const { link, words: label, from, to } = linkText(editor.state.selection);
+  const href = link?.href ?? "";
+  const wasAddress = link?.isAddress;
 
   dialog.open({
     text: label,
     url: href || (/^(https?:\/\/|www\.)\S+$/.test(label) ? label : ""),
     insert(text: string, url: string, typed: string): void {
-      const keepsWords = text === label && selectedSpans(selected).length > 0 && !(wasAddress && url !== href);
+      const keepsWords = text === label && from < to && !(wasAddress && url !== href);
       const words = wasAddress && text === label ? typed : text || typed;
-      resume((state: State): State => setLink(selectLinkText(state), url, keepsWords ? undefined : words));
+      editor.run((tr): void => setLink(tr, url, keepsWords ? undefined : words));
     },
-    cancel: (): void => resume(),
-    remove: isExisting ? (): void => resume((state: State): State => setLink(selectLinkText(state), "")) : undefined,
+    cancel: (): void => editor.focus(),
+    remove: href && from < to ? (): void => editor.run((tr): void => setLink(tr, "")) : undefined,
   });
 }
 
-async function editPicture(editor: Editor, { id, alt }: { id: string; alt: string }): Promise<void> {
-  const resume = holdSelection(editor);
-  const description = await editDescription(picturePath + id, alt);
-  resume((state: State): State => (description ? describePicture(state, description) : state));
+async function editPicture(editor: Editor, { attrs }: Node): Promise<void> {
+  const description = await editDescription(attrs.src, attrs.alt);
+  editor.run((tr): unknown => description !== "" && describePicture(tr, description));
 }
 
 /** Shows on the buttons what applies at the caret, and below the editor where its link leads. */
 export function showSelection(editor: Editor): void {
-  const state = editor.root.hidden ? null : editor.current();
+  const state = editor.root.hidden ? null : editor.state;
   for (const [name, { isOn, isOffered }] of Object.entries(commands)) {
     const button = formatButton(name);
     if (isOn) button?.setAttribute("aria-pressed", String(state !== null && isOn(state)));
     if (isOffered) button?.toggleAttribute("hidden", state === null || !isOffered(state));
   }
 
-  const picture = state && selectedPicture(state)?.picture;
-  const href = state && linkAt(state)?.href;
+  const picture = state && selectedPicture(state.selection)?.attrs;
+  const href = state && linkAt(state.selection)?.link?.href;
   const description = picture ? `Description: ${picture.alt || "none"}. Press Image to edit it.` : "";
   setText($("answer-target"), [href ? `Links to ${href}` : "", description].join(" ").trim());
 }
@@ -92,10 +103,12 @@ export function watchFormattedToolbar(editor: Editor, linkDialog: LinkDialog): v
 
   // The Markdown box listens on the buttons themselves, so capturing keeps the click from it.
   const onClick = (e: MouseEvent): void => {
+    readSelection();
+
     const button = e.target instanceof Element && !editor.root.hidden ? e.target.closest("button") : null;
     const name = button?.dataset.format ?? "";
     const command = commands[name];
-    const picture = button?.id === "picture" ? selectedPicture(editor.current())?.picture : undefined;
+    const picture = button?.id === "picture" ? selectedPicture(editor.state.selection) : null;
 
     if (command) editor.run(command.run);
     else if (name === "link") editLink(editor, linkDialog);
@@ -115,7 +128,12 @@ export function watchFormattedToolbar(editor: Editor, linkDialog: LinkDialog): v
     if (!name) return;
 
     e.preventDefault();
-    formatButton(name)?.click();
+    const button = formatButton(name);
+    button?.click();
+
+    // Screen readers report a button's state only while it has the focus.
+    const pressed = button?.getAttribute("aria-pressed");
+    if (pressed) announce(`${button?.textContent} ${pressed === "true" ? "on" : "off"}`);
   });
   editor.addEventListener("select", (): void => showSelection(editor));
 }
