@@ -113,8 +113,12 @@ func (b *Mailbox) receiveOne(ctx context.Context, c *imapConn, cur *cursor, uid 
 		return b.skipOld(ctx, cur, uid, in.Received)
 	}
 
+	in.reportProbe = b.retries[uid].next.IsZero()
 	err = b.ingest(ctx, c, in, uid)
 	switch {
+	case errors.Is(err, errSelfTest):
+		b.retries[uid] = retryState{next: b.inbox.cfg.Now().Add(selfTestGrace)}
+		return nil
 	case errors.Is(err, ErrLoop):
 		b.inbox.cfg.Log.Warn("mail loop detected; message set aside", "uid", uid)
 		return b.fail(ctx, c, cur, uid)

@@ -97,6 +97,8 @@ type Envelope struct {
 	Unreadable  bool      // the fetch failed; the data is only the header or a placeholder
 	Replayed    bool      // it was processed before a restore, so it must not cause mail to the patron again
 	Imported    bool      // an admin is importing skipped mail, which causes no queue notifications
+
+	reportProbe bool // return errSelfTest for a self-test's probe, instead of dropping it
 }
 
 // ErrLoop means that a message exceeded the hop limits.
@@ -120,7 +122,7 @@ func (ib *Inbox) Receive(ctx context.Context, e Envelope, r io.Reader) (desk.Res
 // receiveSpooled is like Receive for a message that is already spooled.
 func (ib *Inbox) receiveSpooled(ctx context.Context, e Envelope, s *spool) (desk.Result, error) {
 	x, err := ib.analyse(ctx, e, s)
-	if errors.Is(err, errSelfTest) {
+	if errors.Is(err, errSelfTest) && !e.reportProbe {
 		return desk.Result{}, nil
 	}
 	if err != nil {

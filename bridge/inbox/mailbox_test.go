@@ -94,6 +94,24 @@ func TestMailboxIsEmptied(t *testing.T) {
 	}
 }
 
+// The reader does not move a probe while the self-test may be moving or deleting it.
+func TestReaderLeavesProbeToSelfTest(t *testing.T) {
+	b := newBox(t)
+	b.startReader()
+	b.server.Drop("desk", patronEmail("probe", "test", TestHeader+": us"))
+	b.server.Drop("desk", patronEmail("1", "one"))
+	b.server.Drop("desk", patronEmail("2", "two"))
+	testenv.Eventually(t, "the later mail is filed, and the probe alone is left", func() bool {
+		return len(b.desk.Tickets()) == 2 && len(b.server.Mails("desk", "Refdesk/Done")) == 2 && len(b.server.Mails("desk", "")) == 1
+	})
+
+	b.desk.Advance(selfTestGrace)
+	b.waitFiled("Done", 3)
+	if n := len(b.desk.Tickets()); n != 2 {
+		t.Errorf("%d tickets, want 2: a probe opens none", n)
+	}
+}
+
 func TestMailFromBeforeTheDeskIsNotTouched(t *testing.T) {
 	b := newBox(t)
 	var old []string

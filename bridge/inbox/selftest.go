@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"time"
 
 	"github.com/emersion/go-imap/v2"
 
@@ -16,6 +17,10 @@ import (
 
 // TestHeader marks self-test messages, which create no ticket. Its value is Config.Instance.
 const TestHeader = "X-Refdesk-Test"
+
+// selfTestGrace is how long the reader leaves a probe to the self-test before filing it. If both moved
+// or deleted it at once, a copy could remain, or either could report a failure to move mail.
+const selfTestGrace = 5 * time.Minute
 
 func (ib *Inbox) isTest(m *mail.Message) bool {
 	return ib.cfg.Instance != "" && m.Header.Raw(TestHeader) == ib.cfg.Instance
@@ -117,7 +122,7 @@ func (s *TestSession) MoveToDone(id string) error {
 	return s.conn.do("file a mail", func() error {
 		found, err := s.conn.find(s.mailbox.cfg.Folder, []string{id})
 		if err != nil || found[id] == 0 {
-			return err // already moved by the reader, unless err is set
+			return err // already moved, unless err is set
 		}
 		if err := s.mailbox.reselect(s.conn); err != nil {
 			return err

@@ -227,8 +227,7 @@ func (a Account) checkMailbox(ctx context.Context, all []*probe, advice *[]strin
 		}
 	}
 
-	// This can race with the mailbox reader. Leftover probes are small and marked as tests.
-	_ = box.Remove(ids)
+	_ = box.Remove(ids) // the mailbox reader files any probe that is left
 	if folder, n, err := box.JunkFolder(); err == nil && n > 0 {
 		*advice = append(*advice, fmt.Sprintf("Emails in the folder %.100s, which the desk doesn't read: %d. If patrons' questions are among them, move "+
 			"those to the inbox, and they become tickets.", maildial.OneLine(folder), n))
