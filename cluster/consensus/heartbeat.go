@@ -38,6 +38,10 @@ func (t *transport) forwardRPCs() {
 	for {
 		select {
 		case rpc := <-t.NetworkTransport.Consumer():
+			if request, ok := rpc.Command.(*raft.AppendEntriesRequest); ok && request.PrevLogEntry > 0 {
+				limitCommitIndex(request)
+				t.log.waivePreviousEntry(request)
+			}
 			t.deliver(rpc)
 		case rpc := <-t.contact:
 			t.deliver(rpc)

@@ -10,18 +10,20 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-func TestOnlyMainLoopHandlesNewTerm(t *testing.T) {
-	listen := func() *raft.NetworkTransport {
-		x, err := raft.NewTCPTransport("127.0.0.1:0", nil, 1, time.Minute, io.Discard)
-		if err != nil {
-			t.Fatal(err)
-		}
-		return x
+// listen returns a transport on a free loopback port.
+func listen(t *testing.T) *raft.NetworkTransport {
+	t.Helper()
+	x, err := raft.NewTCPTransport("127.0.0.1:0", nil, 1, time.Minute, io.Discard)
+	if err != nil {
+		t.Fatal(err)
 	}
+	return x
+}
 
-	leader := listen()
+func TestOnlyMainLoopHandlesNewTerm(t *testing.T) {
+	leader := listen(t)
 	defer leader.Close()
-	follower := newTransport(nil, nil, listen())
+	follower := newTransport(nil, nil, listen(t))
 	defer follower.Close()
 
 	follower.handleHeartbeats(func(term uint64) bool { return term == 1 })

@@ -18,11 +18,12 @@ type cachedLog struct {
 	notifier  *logNotifier
 	cache     *raft.LogCache
 	snapshots raft.SnapshotStore // set before Raft starts
+	fail      func(error)        // stops the node
 }
 
-func newCachedLog(log *raftlog.Log, notifier *logNotifier) *cachedLog {
+func newCachedLog(log *raftlog.Log, notifier *logNotifier, fail func(error)) *cachedLog {
 	cache, _ := raft.NewLogCache(cachedEntries, log) // fails only for a size below 1
-	return &cachedLog{Log: log, notifier: notifier, cache: cache}
+	return &cachedLog{Log: log, notifier: notifier, cache: cache, fail: fail}
 }
 
 // GetLog implements raft.LogStore.

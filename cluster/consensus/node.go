@@ -114,7 +114,7 @@ func New(cfg Config, life *lifetime.Lifetime, records *store.Store, log *raftlog
 		panics:        newPanicTracker(life.Context(), cfg.Log),
 	}
 
-	n.cached = newCachedLog(log, &n.notifier)
+	n.cached = newCachedLog(log, &n.notifier, life.Fail)
 	return n
 }
 
@@ -205,7 +205,7 @@ func (n *Node) transport(conf *raft.Config) raft.Transport {
 		return t
 	}
 
-	t := newTransport(&n.notifier, n.staleTails, raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
+	t := newTransport(n.cached, n.staleTails, raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
 		Stream:                  n.port.Raft(),
 		MaxPool:                 3,
 		Timeout:                 transportTimeout,

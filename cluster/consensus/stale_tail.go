@@ -3,6 +3,7 @@
 package consensus
 
 import (
+	"errors"
 	"io"
 
 	"github.com/hashicorp/raft"
@@ -17,8 +18,39 @@ import (
 // the whole log if it returns true. Entries that continue the snapshot must stay: a leader that has
 // them too would commit the stale tail, and Raft would panic when it applies what it has dropped.
 func (l *cachedLog) IsMonotonic() bool {
-	snapshots, err := l.snapshots.List()
-	return err != nil || len(snapshots) == 0 || !l.continues(snapshots[0])
+	snapshot := l.newestSnapshot()
+	if snapshot == nil || !l.continues(snapshot) {
+		return true
+	}
+
+	if l.changesMembersAfter(snapshot.Index) {
+		l.fail(errMembersBehind)
+	}
+	return false
+}
+
+// errMembersBehind means that Raft has gone back to a snapshot's members. It reads later changes from
+// entries that it already has only at startup, so it would count the wrong voters.
+var errMembersBehind = errors.New("this node received a snapshot that predates a change of the cluster's members; restart it")
+
+// newestSnapshot returns nil if there is no snapshot.
+func (l *cachedLog) newestSnapshot() *raft.SnapshotMeta {
+	if all, err := l.snapshots.List(); err == nil && len(all) > 0 {
+		return all[0]
+	}
+	return nil
+}
+
+// changesMembersAfter reports whether an entry after index changes the membership.
+func (l *cachedLog) changesMembersAfter(index uint64) bool {
+	last, _ := l.LastIndex()
+	for i := index + 1; i <= last; i++ {
+		var entry raft.Log
+		if l.GetLog(i, &entry) == nil && entry.Type == raft.LogConfiguration {
+			return true
+		}
+	}
+	return false
 }
 
 // continues reports whether the log has entries that follow a snapshot, without a gap or a conflict.
@@ -33,6 +65,23 @@ func (l *cachedLog) continues(snapshot *raft.SnapshotMeta) bool {
 
 	var entry raft.Log
 	return l.GetLog(snapshot.Index, &entry) == nil && entry.Term == snapshot.Term
+}
+
+// limitCommitIndex lets an append commit only the entries that it shows to match the leader's. Raft
+// would commit up to the end of this node's log, which may be a stale tail.
+func limitCommitIndex(request *raft.AppendEntriesRequest) {
+	request.LeaderCommitIndex = min(request.LeaderCommitIndex, request.PrevLogEntry+uint64(len(request.Entries)))
+}
+
+// waivePreviousEntry skips Raft's check of an append's previous entry if this node's snapshot ends with
+// that entry and its log starts right after it. Raft would look only in the log, and reject the append.
+func (l *cachedLog) waivePreviousEntry(request *raft.AppendEntriesRequest) {
+	if first, err := l.FirstIndex(); err != nil || first != request.PrevLogEntry+1 {
+		return
+	}
+	if s := l.newestSnapshot(); s != nil && s.Index == request.PrevLogEntry && s.Term == request.PrevLogTerm {
+		request.PrevLogEntry = 0
+	}
 }
 
 // AppendEntries implements raft.Transport. It records where the log of a rejecting follower ends.

@@ -18,7 +18,7 @@ import (
 // stops, and the leader cannot shut down.
 type transport struct {
 	*raft.NetworkTransport
-	notifier *logNotifier
+	log *cachedLog
 
 	lastIndexes sync.Map      // the last log index that each follower reported, by raft.ServerID
 	staleTails  chan<- uint64 // see padLog
@@ -30,10 +30,10 @@ type transport struct {
 	forwarding sync.WaitGroup
 }
 
-func newTransport(notifier *logNotifier, staleTails chan<- uint64, network *raft.NetworkTransport) *transport {
+func newTransport(log *cachedLog, staleTails chan<- uint64, network *raft.NetworkTransport) *transport {
 	t := &transport{
 		NetworkTransport: network,
-		notifier:         notifier,
+		log:              log,
 		staleTails:       staleTails,
 		incoming:         make(chan raft.RPC),
 		contact:          make(chan raft.RPC, 1),
@@ -57,7 +57,7 @@ func (t *transport) AppendEntriesPipeline(id raft.ServerID, to raft.ServerAddres
 	if err != nil {
 		return nil, err
 	}
-	return &pipeline{AppendPipeline: p, notifier: t.notifier}, nil
+	return &pipeline{AppendPipeline: p, notifier: t.log.notifier}, nil
 }
 
 // pipeline closes itself if a send blocks for transportTimeout, and Raft then falls back to
