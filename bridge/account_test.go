@@ -67,7 +67,8 @@ func (r *serverRig) accountStatus(id string) (v desk.MailAccountStatus) {
 // restart forces new IMAP and SMTP logins.
 func (r *serverRig) restart() {
 	r.t.Helper()
-	r.post.Stop() // first, so that it isn't told in the middle of a mail that the mailbox is away
+	r.post.Settle() // or an email that has just arrived could be delivered again
+	r.post.Stop()   // first, so that it isn't told in the middle of a mail that the mailbox is away
 	r.box.Stop()
 	r.box.Start()
 	r.post.Start()

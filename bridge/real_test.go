@@ -146,7 +146,10 @@ func TestServerDown(t *testing.T) {
 	}
 
 	n := r.answer(ticket, "Yes.")
-	r.waitForState(ticket, n, desk.OutQueued)
+	testenv.Eventually(t, "the answer waits for the server", func() bool {
+		state := r.entry(ticket, n).Mail
+		return state == desk.OutQueued || state == desk.OutDeferred // it is tried after a short pause
+	})
 	r.post.Start()
 	r.waitForState(ticket, 2, desk.OutSent)
 	r.waitForState(ticket, n, desk.OutSent)

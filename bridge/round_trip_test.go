@@ -95,7 +95,12 @@ func TestRoundTrip(t *testing.T) {
 // UIDVALIDITY change and a connection limit.
 func TestRoundTripWithFaults(t *testing.T) {
 	testenv.SkipIfShort(t)
-	for name, start := range sites() {
+	all := sites()
+	all["Dovecot"] = func(t *testing.T) *site {
+		return newDovecotSite(t, "mail_max_userip_connections = 2") // the reader and the sweeper
+	}
+
+	for name, start := range all {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			w := newWay(t, start(t))

@@ -15,6 +15,7 @@ import (
 	"refdesk/bridge/smtpclient"
 	"refdesk/bridge/webhook/target"
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lib/testenv"
 )
 
 func took(id string) step {
@@ -167,15 +168,17 @@ func TestDeliveryFailures(t *testing.T) {
 
 	t.Run("a wrong password: a long rest, unless a new one comes", func(t *testing.T) {
 		r := newRig(t)
-		s := &scripted{steps: []step{{err: &smtpclient.Error{Kind: smtpclient.AccountFailure, Why: "535 no", Lasting: true}}}}
+		refusal := step{err: &smtpclient.Error{Kind: smtpclient.AccountFailure, Why: "535 no", Lasting: true}}
+		s := &scripted{steps: []step{refusal, refusal}} // the long pause follows the second
 		r.useTransport(s)
 		ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
 		r.run()
 		r.waitForState(ticket, 2, desk.OutDeferred)
+		testenv.Eventually(t, "the password is refused again", func() bool { return s.calls() == 2 })
 		r.desk.Advance(time.Minute)
 		other := r.desk.Ask("Bob", "bob@patron.test", "?") // wakes the sender
 		r.waitForState(other, 2, desk.OutQueued)
-		if now := r.sendProblem(); !now.permanent || s.calls() != 1 {
+		if now := r.sendProblem(); !now.permanent || s.calls() != 2 {
 			t.Errorf("the trouble is %+v after %d tries", now, s.calls())
 		}
 

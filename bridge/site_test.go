@@ -43,7 +43,7 @@ type site struct {
 
 func sites() map[string]func(*testing.T) *site {
 	return map[string]func(*testing.T) *site{
-		"Dovecot":                    newDovecotSite,
+		"Dovecot":                    func(t *testing.T) *site { return newDovecotSite(t) },
 		"Exchange":                   newExchangeSite,
 		"Exchange, a shared mailbox": newSharedSite,
 		"Gmail":                      newGmailSite,
@@ -51,11 +51,10 @@ func sites() map[string]func(*testing.T) *site {
 	}
 }
 
-func newDovecotSite(t *testing.T) *site {
+func newDovecotSite(t *testing.T, settings ...string) *site {
 	t.Helper()
 	mailtest.Need(t, "swaks")
-	const limit = 2 // the reader, and the test of the account
-	box := mailtest.StartDovecot(t, fmt.Sprintf("mail_max_userip_connections = %d", limit))
+	box := mailtest.StartDovecot(t, settings...)
 	post := mailtest.StartPostfix(t, box, "")
 
 	restart := func() {

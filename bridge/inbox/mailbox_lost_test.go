@@ -165,6 +165,8 @@ func TestHealthyDeskLosesNoMail(t *testing.T) {
 			patronEmail("long", strings.Repeat("A long question.\n", 100), "From: long@patron.test"),
 		)
 		h.site.Drop(hostedAddress, "", mails...)
+		testenv.Eventually(t, "all but the probe are filed", func() bool { return len(h.site.Mails(hostedAddress, donePath)) == len(mails) })
+		h.desk.Advance(selfTestGrace)
 		h.filed("Done", len(mails)+1)
 		h.fileAsClone(strings.Replace(scanned, "With a file.", "The file was removed.", 1))
 

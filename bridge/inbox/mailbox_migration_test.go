@@ -99,6 +99,7 @@ func TestCheckpointIsWrittenOnlyWhenItChanges(t *testing.T) {
 		t.Errorf("got %+v, want a checkpoint at %s and revision %d", got, checked, before.Revision)
 	}
 
+	sweptAt(h).mustSweep() // records the unmatched probe, which the reader's sweeper might otherwise do below
 	h.desk.Before(func(c desk.Command) error {
 		t.Errorf("got %+v, want no write", c)
 		return nil

@@ -41,7 +41,7 @@ func newBox(t *testing.T, settings ...string) *box {
 	b := &box{rig: newRig(t), server: mailtest.StartDovecot(t, settings...)}
 	b.cfg = IMAPConfig{
 		Server: maildial.Server{Address: mailtest.Loopback(b.server.IMAP), TLS: "starttls", Trust: b.server.Trust},
-		User:   "desk", Poll: time.Second, Watchdog: 5 * time.Second,
+		User:   "desk", Poll: time.Second, Watchdog: testenv.Timeout,
 	}
 	b.password("deskpw")
 	return b

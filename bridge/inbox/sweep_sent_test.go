@@ -301,6 +301,7 @@ func TestOnlyNoticesAreExpungedFromGmailsTrash(t *testing.T) {
 	s.inbox.cfg.IndexDir = t.TempDir()
 	sent := s.sentPath()
 	s.receive(from("ann"))
+	s.cfg.Poll = time.Hour // or a due check of Sent could end a batch early
 	reply, _ := s.reply(1, "reply")
 	s.drop(sent, reply, s.notice("reset"), s.notice("invitation"))
 	s.drop(gmailTrashPath, s.notice("discarded"), s.sentEmail("person", "Message-ID: <reset@desk.test>"))

@@ -26,6 +26,7 @@ func TestShiftAtTheBot(t *testing.T) {
 	ana.Say(bot, "!ok")
 	ana.waitMessage("c"+number+"@"+r.ChatDomain, "You wrote: They are in the Quenby room.")
 
+	r.waitIndexed(t, 0, "tithe", "<mark>tithe</mark>")
 	ana.Say(bot, "!find tithe")
 	ana.waitMessage(bot, `Ana: "They are in the Quenby room."`)
 }

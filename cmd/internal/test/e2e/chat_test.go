@@ -96,6 +96,9 @@ func wholeChat(t *testing.T, nodes int) {
 	winner.waitMessage(chat, "How many books can I borrow?")
 	winner.Say(chat, "!close")
 	page.waitPhase("closed")
+	for node := range r.Nodes {
+		r.waitIndexed(t, node, "due today tag:renewals", "Chat #"+number)
+	}
 	winner.Say(bot, "find due today tag:renewals")
 	winner.waitMessage(bot, `: "I renewed it.`)
 

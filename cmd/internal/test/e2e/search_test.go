@@ -12,6 +12,20 @@ import (
 	"refdesk/cluster/lib/testenv"
 )
 
+// waitIndexed searches on a node until its index is current and the results contain want. A single
+// search waits only a few seconds for the index, which a slow disk can exceed.
+func (r *runningDemo) waitIndexed(t *testing.T, node int, query, want string) {
+	t.Helper()
+	web := newWebClient(t)
+	web.signIn(r.Nodes[node], r.operator(t, "ana"))
+	address := nodeURL(r.Nodes[node], "staff.localhost", "/search?q="+url.QueryEscape(query))
+
+	testenv.Eventually(t, "search finds "+query, func() bool {
+		page := string(web.get(address))
+		return strings.Contains(page, want) && !strings.Contains(page, "not indexed yet")
+	})
+}
+
 // An operator answers from the FAQs in Profanity, and finds that answer again there and in the browser.
 func TestSearchShowsAnswers(t *testing.T) {
 	testenv.Integration(t)
@@ -29,6 +43,7 @@ func TestSearchShowsAnswers(t *testing.T) {
 	ana.Say(bot, "!faq "+number)
 	ana.waitMessage(bot, "Closest FAQs for chat")
 	ana.Say(chat, "Clear the cookies first.")
+	r.waitIndexed(t, 0, "cookies", "Clear the <mark>cookies</mark>")
 
 	ana.Say(bot, "!find error -1202")
 	ana.waitMessage(bot, "!find error 1202")
@@ -38,6 +53,7 @@ func TestSearchShowsAnswers(t *testing.T) {
 	ana.waitMessage(bot, "Clear the cookies first.")
 
 	ana.Say(chat, "!note Zotero again")
+	r.waitIndexed(t, 0, "zotero", "<mark>Zotero</mark> again")
 	ana.Say(bot, "!find zotero")
 	ana.waitMessage(bot, `(note): "Zotero again"`)
 	ana.Say(bot, "!find from:ana cookies")

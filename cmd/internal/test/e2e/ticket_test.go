@@ -138,6 +138,7 @@ func TestChatBecomesTicket(t *testing.T) {
 
 	ana.Say(chat, "!close other")
 	page.waitPhase("closed")
+	r.waitIndexed(t, 0, "survey map", "1921")
 	ana.Say(bot, "find survey map")
 	ana.waitMessage(bot, "Survey map of 1921")
 

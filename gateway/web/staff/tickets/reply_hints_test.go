@@ -111,7 +111,7 @@ func TestBrowserReplyHints(t *testing.T) {
 	s.Resize(390, 700)
 	s.TypeIn("#text", strings.Repeat("See _Tides of the North_ at www.jstor.org/1. ", 12))
 	s.Run(`$("#formatted").checked || $("#formatted").click()`)
-	s.WaitFor(`!$("#off-campus").hidden`)
+	s.WaitFor(`!$("#off-campus").hidden && $("#reply-preview em")`)
 	attach("scan.txt", "11")
 	s.WaitFor(`$("#linked-files").textContent !== "" && $("#attached input[name=file]")`)
 	s.WaitInView("linked file below a long reply", "#linked-files")
