@@ -39,8 +39,8 @@ type Indexer struct {
 	hasFAQs   atomic.Bool           // the FAQs were loaded
 	failure   atomic.Pointer[error] // why the last update failed; nil if it succeeded
 
-	// removed is the cursor up to which all removals are indexed. Unlike the index's checkpoint, it
-	// does not wait for open chats.
+	// removed is the event cursor up to which deleted text has left the index. It can be ahead of the
+	// index's checkpoint, which stays behind while the indexing of open chats is deferred.
 	removed atomic.Pointer[desk.Cursor]
 
 	files        Files // nil disables indexing of file contents

@@ -73,8 +73,9 @@ func limitCommitIndex(request *raft.AppendEntriesRequest) {
 	request.LeaderCommitIndex = min(request.LeaderCommitIndex, request.PrevLogEntry+uint64(len(request.Entries)))
 }
 
-// waivePreviousEntry skips Raft's check of an append's previous entry if this node's snapshot ends with
-// that entry and its log starts right after it. Raft would look only in the log, and reject the append.
+// waivePreviousEntry lets Raft accept an append that directly follows this node's snapshot. Raft looks
+// for PrevLogEntry only in the log, and rejects the append if it has been compacted. If the snapshot ends
+// with that entry, the check is turned off by setting PrevLogEntry to 0.
 func (l *cachedLog) waivePreviousEntry(request *raft.AppendEntriesRequest) {
 	if first, err := l.FirstIndex(); err != nil || first != request.PrevLogEntry+1 {
 		return

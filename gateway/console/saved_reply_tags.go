@@ -32,8 +32,9 @@ func (c *Console) TagForSavedReply(ctx context.Context, actor desk.Actor, number
 	return strings.TrimSpace(notice), cc.err
 }
 
-// repliesByName returns the sender's saved replies for a chat or ticket. A translation has the Holding,
-// Tags and Status of its reply. Status is the one that would apply in the ticket.
+// repliesByName returns the saved replies that the sender can use in a chat or ticket. A translation
+// inherits Holding, Tags and Status from the original reply. If a reply would close the ticket, its Status
+// is replaced with the one that sending it would really set.
 func (cc *commandContext) repliesByName(number uint64) map[string]*desk.SavedReply {
 	all := cc.savedRepliesFor(number)
 	byName := map[string]*desk.SavedReply{}

@@ -16,7 +16,7 @@ type noticeRule struct {
 	text   func(eventView) string
 	danger func(eventView) string // the warning that precedes the text, or ""
 
-	// These must not read the store, the chat or the ticket.
+	// The functions in this group may use only the event, not the store, the chat or the ticket.
 	toEveryone  bool      // a chat's event may have a text for staff whom it does not name
 	waits       condition // if nil, all events wait but the commentary on a running chat
 	lost        condition

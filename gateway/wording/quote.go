@@ -19,10 +19,11 @@ func Inline(s string, n int) string {
 	return Truncate(separatorReplacer.Replace(OneLine(s)), n)
 }
 
-// InlineName is inline for an unquoted name that other fields follow, as in "Mia Chen, 3 h ago: …".
+// InlineName is like Inline, for a name that other fields follow, as in "Mia Chen, 3 h ago: …". It also
+// removes the punctuation that separates those fields.
 func InlineName(s string) string { return Inline(nameReplacer.Replace(s), 40) }
 
-// Quoted is like inline, but adds double quotes.
+// Quoted is like Inline, but adds double quotes.
 func Quoted(s string, n int) string {
 	return `"` + Inline(s, n) + `"`
 }

@@ -57,7 +57,8 @@ type departmentView struct {
 // staffParam is the query parameter or form field that names the account that a patron asks for.
 const staffParam = "staff"
 
-// asked returns the member of staff with an account name, or none if patrons cannot ask for them.
+// asked looks up the staff member whom a patron asks for, by account name. It returns the zero value
+// unless patrons may ask for that person.
 func (v departmentView) asked(name string) ui.AskedStaff {
 	account := strings.ToLower(strings.TrimSpace(name))
 	if publicName, ok := v.askable[account]; ok {

@@ -13,8 +13,8 @@ import (
 	"refdesk/gateway/format/xmpp/element"
 )
 
-// handleReaction handles a reaction to a ring (XEP-0444), and ignores the removal of any reaction. It
-// returns false for other messages.
+// handleReaction handles an emoji reaction (XEP-0444) to a ring, the bot's message about a waiting chat.
+// It also consumes a message that only withdraws reactions. It returns false for other messages.
 func (c *client) handleReaction(ctx context.Context, el *element.Element, at xmpp.Target, from string, num uint32) bool {
 	reactions, ok := xmpp.ReadReactions(el)
 	chat := rungChat(reactions.ID)
