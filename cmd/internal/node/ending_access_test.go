@@ -249,7 +249,7 @@ func (h *accountHolder) openChatsPage() (assertCloses func()) {
 		HTTPClient: h.browser, Subprotocols: []string{"refdesk.board.v1"}, HTTPHeader: http.Header{"Origin": {h.staffURL("")}},
 	})
 	h.must(err)
-	hello := `{"type":"hello","page":"page-of-phone","account":"` + h.account + `","holds":true,"show":"online"}`
+	hello := `{"type":"hello","page":"page-of-phone","account":"` + h.account + `","show":"online"}`
 	h.must(conn.Write(ctx, websocket.MessageText, []byte(hello)))
 	for frame := []byte(nil); !strings.HasPrefix(string(frame), `{"type":"board"`); {
 		_, frame, err = conn.Read(ctx)

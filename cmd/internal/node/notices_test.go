@@ -174,7 +174,7 @@ func (d awayDesk) openPage(ctx context.Context, fields map[string]any) (*websock
 		}
 	}
 
-	hello := map[string]any{"type": "hello", "page": d.newID(), "account": "ana", "holds": true}
+	hello := map[string]any{"type": "hello", "page": d.newID(), "account": "ana"}
 	maps.Copy(hello, fields)
 	d.must(wsjson.Write(ctx, conn, hello))
 	return conn, await

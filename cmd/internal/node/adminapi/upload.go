@@ -20,7 +20,6 @@ import (
 type UploadPart struct {
 	Upload string // upload ID, chosen by the client
 	At     int    // byte offset; 0 starts a new upload
-	Size   int    // total file size, or 0 if unknown; nodes of 0.16.0 preallocate it
 	Data   []byte
 }
 
@@ -124,7 +123,7 @@ func (s *Server) receiveChunk(_ context.Context, p UploadPart) (any, error) {
 func uploadFile(ctx context.Context, dir, upload string, file []byte, report jobs.Progress) error {
 	for at := 0; at < len(file) || at == 0; at += partSize {
 		report("send it to the node", int64(at), int64(len(file)))
-		part := UploadPart{Upload: upload, At: at, Size: len(file), Data: file[at:min(at+partSize, len(file))]}
+		part := UploadPart{Upload: upload, At: at, Data: file[at:min(at+partSize, len(file))]}
 		if err := ctl.Call(ctx, dir, "upload", part, nil); err != nil {
 			return err
 		}

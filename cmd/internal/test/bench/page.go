@@ -53,7 +53,7 @@ func openPage(on demo.Member, who demo.Operator) (*socket, error) {
 	account, _, _ := strings.Cut(who.JID, "@")
 	signedIn := false
 	hello := `{"type":"hello","page":"page-of-` + account + `","account":"` + account + `","show":"online",` +
-		`"changes":true,"answers":true,"bell":true,"holds":true}`
+		`"changes":true,"answers":true,"bell":true}`
 	board := &socket{}
 
 	return board, retry(100*time.Millisecond, func() error { // a follower may not have applied the sign-in yet

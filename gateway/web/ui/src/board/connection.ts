@@ -146,8 +146,7 @@ export class BoardConnection {
         pongMs,
         hello: () => {
           said = this.show;
-          // During a rolling upgrade the page may reach a node of the previous release, which refuses a hello without holds.
-          return { type: "hello", page: this.page, account: pageAccount(), epoch: this.epoch, after: this.after, show: said, holds: true, recall: this.recall(), rows: this.bellRows, tickets: ticketsSeen(this.board !== null) } satisfies Up;
+          return { type: "hello", page: this.page, account: pageAccount(), epoch: this.epoch, after: this.after, show: said, recall: this.recall(), rows: this.bellRows, tickets: ticketsSeen(this.board !== null) } satisfies Up;
         },
         quietMs: () => (Date.now() - socket.pinged >= answerMs ? 0 : quietMs),
         frame: (sent) => {

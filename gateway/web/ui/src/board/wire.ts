@@ -235,7 +235,7 @@ export type Wish =
 
 export type Up =
   | Wish
-  | { type: "hello"; page: string; account: string; epoch: number; after: number; show: Show; holds: true; recall: number[]; rows: number; tickets?: number }
+  | { type: "hello"; page: string; account: string; epoch: number; after: number; show: Show; recall: number[]; rows: number; tickets?: number }
   | { type: "show"; show: Show }
   | { type: "open"; chat: number }
   | { type: "shut"; chat: number }
