@@ -49,7 +49,6 @@ type thread struct {
 	quote   *desk.Quote       // nil = none
 	copied  *desk.TicketEntry // what the first email of a forward includes; otherwise nil
 	keys    mail.Keyring      // signs the ticket's tokens
-	timedID bool              // every node can parse the result of mail.WithEntryTime
 	plus    desk.MailTestOutcome
 	zone    *time.Location
 	due     time.Time // acknowledgements only: see answerDue
@@ -87,13 +86,10 @@ func (b *Bridge) composeThread(ctx context.Context, t *thread) (err error) {
 	x := &desk.ComposeMail{
 		Ticket:    e.Ticket,
 		Entry:     e.N,
-		MessageID: t.keys.MessageID(e.Ticket, e.N, b.cfg.Domain),
+		MessageID: mail.WithEntryTime(t.keys.MessageID(e.Ticket, e.N, b.cfg.Domain), e.At),
 		Date:      desk.TimeOf(b.cfg.Now()),
 		From:      t.address,
 		Seq:       t.seq,
-	}
-	if t.timedID {
-		x.MessageID = mail.WithEntryTime(x.MessageID, e.At)
 	}
 
 	t.files, t.linked, err = b.attachments(ctx, e)
@@ -185,7 +181,6 @@ func (b *Bridge) readThread(r desk.Reader, ticket, n uint64) (*thread, error) {
 
 	t.before = slices.DeleteFunc(t.before, func(o *desk.TicketEntry) bool { return o.N >= e.N })
 	t.keys = b.keys.BoundTo(t.ticket.Opened)
-	t.timedID = r.CanTimeMessageIDs()
 	t.library = b.libraryName(r, t.ticket.Department)
 	t.brand = readBrand(r, t.ticket)
 	scope := r.MailScope(t.ticket.Department)

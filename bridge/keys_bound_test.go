@@ -14,7 +14,6 @@ import (
 	"refdesk/bridge/mail"
 	"refdesk/bridge/mail/mimeparse"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/desktest"
 )
 
 // keysOf returns the keys that sign a ticket's tokens.
@@ -108,19 +107,6 @@ func TestRevertedDeskRepeatsNoMessageIDInSurvivingTicket(t *testing.T) {
 		reverted.assertThreads("ann@patron.test", before, 1, true)
 		reverted.assertThreads("ann@patron.test", after, 1, true)
 	})
-}
-
-func TestMessageIDHasNoTimeDuringAnUpgrade(t *testing.T) {
-	r := newRig(t)
-	r.desk.Store = desktest.NewLiveStore(r.desk.Now)
-	r.desk.Admin(&desk.RaiseLevel{Level: desk.Floor})
-	r.desk.Admin(&desk.SetDepartment{Department: desk.Department{ID: "reference", Name: "Reference", Default: true}})
-
-	ticket := r.desk.Ask("Ann", "ann@patron.test", "May Ann renew?")
-	r.b.composePending(t.Context())
-	if got, want := r.entry(ticket, 2).MessageID, r.keysOf(ticket).MessageID(ticket, 2, "desk.test"); got != want {
-		t.Errorf("got Message-ID %s, want %s, which every node can parse", got, want)
-	}
 }
 
 func TestRevertedDeskRejectsLostStaffTokens(t *testing.T) {

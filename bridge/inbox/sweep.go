@@ -58,16 +58,9 @@ func (s *sweeper) job() lifetime.Job {
 	}
 }
 
-// sweepGoal is what a pass has to cover. A new goal calls for a new pass.
-type sweepGoal struct {
-	erasure uint64 // desk.Reader.LastErasure
-	sent    bool   // desk.Reader.SweepsSent
-}
-
-func (s *sweeper) readGoal(ctx context.Context) (goal sweepGoal, err error) {
-	err = s.view(ctx, func(r desk.Reader) {
-		goal = sweepGoal{erasure: r.LastErasure(), sent: r.SweepsSent()}
-	})
+// readGoal returns the newest erasure that a pass has to cover. A new goal calls for a new pass.
+func (s *sweeper) readGoal(ctx context.Context) (goal uint64, err error) {
+	err = s.view(ctx, func(r desk.Reader) { goal = r.LastErasure() })
 	return goal, err
 }
 
@@ -86,7 +79,7 @@ func (s schedule) due(now time.Time) bool {
 func (s *sweeper) run(ctx context.Context) {
 	cfg := s.box.inbox.cfg
 	var pass, check schedule
-	var tried sweepGoal
+	var tried uint64
 
 	for lifetime.Sleep(ctx, min(s.box.cfg.Poll, erasureCheckInterval)) {
 		goal, err := s.readGoal(ctx)
@@ -106,7 +99,7 @@ func (s *sweeper) run(ctx context.Context) {
 			}
 			check = schedule{cfg.Now(), max(s.sentInterval, diagnose(err).pause)}
 
-		case goal.sent && check.due(now):
+		case check.due(now):
 			err = s.checkSent(ctx)
 			s.sentJob().Report(ctx, cfg.Log, withDiagnosis(err))
 
@@ -156,13 +149,7 @@ func (s *sweeper) sweepMailbox(ctx context.Context) (result desk.MailboxSweep, e
 		return result, err
 	}
 
-	result = desk.MailboxSweep{Erasure: goal.erasure, Sent: goal.sent}
-	var hasRecords bool
-	err = s.view(ctx, func(r desk.Reader) { hasRecords = len(r.MailGroups()) > 0 })
-	if err != nil || (!hasRecords && !goal.sent) {
-		return result, err
-	}
-
+	result = desk.MailboxSweep{Erasure: goal, Sent: true}
 	defer s.saveIndex()
 	err = s.withPass(ctx, goal, func(p *sweepPass) (err error) {
 		result.Unmatched, err = p.sweepFolders(ctx)
@@ -172,7 +159,7 @@ func (s *sweeper) sweepMailbox(ctx context.Context) (result desk.MailboxSweep, e
 }
 
 // withPass connects and calls f. It starts again if a download ends the connection.
-func (s *sweeper) withPass(ctx context.Context, goal sweepGoal, f func(*sweepPass) error) (err error) {
+func (s *sweeper) withPass(ctx context.Context, goal uint64, f func(*sweepPass) error) (err error) {
 	if err := s.loadIndex(ctx); err != nil {
 		return err
 	}

@@ -56,7 +56,7 @@ func (s *sweeper) checkSent(ctx context.Context) error {
 	}
 
 	hadTrashed := s.index.Trashed != nil
-	err := s.withPass(ctx, sweepGoal{sent: true}, func(p *sweepPass) error { return p.sweepNewSent(ctx) })
+	err := s.withPass(ctx, 0, func(p *sweepPass) error { return p.sweepNewSent(ctx) })
 	if hadTrashed || s.index.Trashed != nil { // the rest of the index can wait for the next pass
 		s.saveIndex()
 	}

@@ -43,7 +43,7 @@ var (
 // sweepPass is the state of one connection.
 type sweepPass struct {
 	*sweeper
-	goal     sweepGoal
+	goal     uint64 // see readGoal
 	conn     *imapConn
 	trash    string // see gmailTrash
 	sentPath string // "" = there is none, or it must be left alone
@@ -54,7 +54,7 @@ type sweepPass struct {
 }
 
 // connect starts a pass. The caller closes its connection.
-func (s *sweeper) connect(ctx context.Context, goal sweepGoal) (*sweepPass, error) {
+func (s *sweeper) connect(ctx context.Context, goal uint64) (*sweepPass, error) {
 	c, err := s.box.dial(ctx)
 	if err != nil {
 		return nil, err
@@ -63,7 +63,7 @@ func (s *sweeper) connect(ctx context.Context, goal sweepGoal) (*sweepPass, erro
 	p := &sweepPass{sweeper: s, goal: goal, conn: c, sentChecked: time.Now()}
 	err = c.withTimeout(func() (err error) {
 		p.trash, err = c.gmailTrash()
-		if err == nil && goal.sent {
+		if err == nil {
 			p.sentPath, err = s.findSent(c)
 		}
 		return err

@@ -16,7 +16,6 @@ import (
 	"refdesk/bridge/mail"
 	"refdesk/bridge/mailtest"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/desktest"
 	"refdesk/cluster/lib/lifetime"
 	"refdesk/cluster/lib/testenv"
 )
@@ -204,25 +203,21 @@ func TestSweepFetchesOnlyHeadersFromSentAndOnlyOnce(t *testing.T) {
 	})
 }
 
-func TestSweepLeavesSentUntilLevel18(t *testing.T) {
-	h := newHosted(t, mailtest.StartExchange)
-	h.desk.Store = desktest.NewLiveStore(h.desk.Now)
-	h.desk.Admin(&desk.RaiseLevel{Level: desk.Floor})
-	h.desk.Admin(&desk.SetDepartment{Department: desk.Department{ID: "reference", Name: "Reference", Default: true}})
-
-	s := sweptAt(h)
+// Below level 18, a sweep left out Sent.
+func TestSweepWithoutSentIsRepeated(t *testing.T) {
+	s := sweptAt(newHosted(t, mailtest.StartExchange))
 	sent := s.sentPath()
 	form := s.desk.Ask("Ann", "ann@patron.test", "Is it open?")
 	s.drop(sent, s.notice("ann", "Message-ID: "+s.entryID(form, 2)), s.notice("notice"))
 	s.receive(from("ann"))
 	s.erase("ann")
 
-	s.startReader()
-	testenv.Eventually(t, "the sweep is done", func() bool { return s.state() == desk.SweepDone })
-	s.assertFolder(donePath, "")
-	s.assertFolder(sent, "ann notice")
+	s.desk.Admin(desk.SaveSweep(s.cfg.AccountID, desk.MailboxSweep{Erasure: 1}))
+	if got := s.state(); got != desk.SweepPending {
+		t.Fatalf("got the state %s, want pending", got)
+	}
 
-	s.desk.Admin(&desk.RaiseLevel{Level: desk.Level})
+	s.startReader()
 	testenv.Eventually(t, "Sent is swept too", func() bool { return s.state() == desk.SweepDone })
 	s.assertFolder(sent, "")
 }

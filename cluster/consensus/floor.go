@@ -21,7 +21,7 @@ import (
 // a blank database, to which a new desk's first command gives that level.
 
 // FloorRelease is the release whose feature level is desk.Floor.
-const FloorRelease = "0.16.0"
+const FloorRelease = "0.17.0"
 
 // ErrBelowFloor means that a node has met data that only a conversion can open.
 var ErrBelowFloor = fmt.Errorf("the desk's data is from before feature level %d and must be converted; start this node again", desk.Floor)

@@ -65,10 +65,18 @@ func (s *state) apply() (Result, error) {
 func (s *state) settle() {
 	s.endLapseOnActivity()
 	s.recordActivity()
-	s.reviewLateAnswers()
+
+	// The conversion leaves out the rules that are newer than its steps, so that it gives the same
+	// records as an upgrade through each release.
+	if !s.migrating {
+		s.reviewLateAnswers()
+	}
 	s.moveWaits()
-	s.coverNewlyDue()
-	s.recordSnoozeChanges()
+	if !s.migrating {
+		s.coverNewlyDue()
+		s.recordSnoozeChanges()
+	}
+
 	s.storeUndoPoints()
 	s.updateQueues()
 	s.settleDraftFiles()

@@ -23,8 +23,7 @@ func (s *state) markLateAnswer(t *Ticket, e *TicketEntry) {
 		return
 	}
 
-	listed := chat.List() == Missed && s.has(featureReplyEndsMissed)
-	e.LateAnswer = listed || len(chat.Attached) == 0
+	e.LateAnswer = chat.List() == Missed || len(chat.Attached) == 0
 	s.markAnswerChanged(e)
 }
 
@@ -37,7 +36,7 @@ type answeredWait struct {
 // markAnswerChanged is called when a reply is written, withdrawn, lost or resent. It marks the chat of
 // its ticket for reviewLateAnswers.
 func (s *state) markAnswerChanged(e *TicketEntry) {
-	if !s.has(featureReplyEndsMissed) || !e.isOwnReply() {
+	if !e.isOwnReply() {
 		return
 	}
 	if t := s.loadTicket(e.Ticket); t != nil && t.Chat != 0 && !slices.Contains(s.answeredChats, t.Chat) {

@@ -11,9 +11,6 @@ import "slices"
 // AddressRemoved is the Value of the ContactChanged event after staff have removed a chat's address.
 const AddressRemoved = "removed"
 
-// CanRemoveEmail reports whether the desk's feature level has the commands' RemoveEmail fields.
-func (r Reader) CanRemoveEmail() bool { return featureRemoveEmail.enabledAt(loadMeta(r.src).Level) }
-
 // EmailRemoved reports whether staff have removed the chat's address, and it has no new one.
 func (c *Chat) EmailRemoved() bool { return c.Email == "" && len(c.RetiredEmails) > 0 }
 
@@ -32,7 +29,7 @@ func lostAddress(src ReadTx, t *Ticket) bool {
 // retireEmail records that the actor replaces an address, if they are staff. Either address may be "". The
 // caller stores the chat.
 func (s *state) retireEmail(chat *Chat, old, replacement string) {
-	if !s.has(featureRemoveEmail) || s.staffActor() == "" || old == "" || chat.Masked {
+	if s.staffActor() == "" || old == "" || chat.Masked {
 		return
 	}
 

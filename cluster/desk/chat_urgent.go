@@ -242,9 +242,7 @@ func (x *ResolveUrgent) apply(s *state) (Result, error) {
 	c, notified := s.helpCall(u)
 	s.endCall(chat.Number)
 	remove(s, u)
-	if s.has(featureWithholdInDanger) {
-		chat.WithheldSeq = s.meta.Seq // staff were told that those messages are not emailed
-	}
+	chat.WithheldSeq = s.meta.Seq // staff were told that those messages are not emailed
 	s.restartSilence(chat)
 	put(s, chat)
 	s.ringFreed(u)

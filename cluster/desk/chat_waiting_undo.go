@@ -34,7 +34,7 @@ func (s *state) settleUndoably(chat *Chat, undoable bool, end func()) settledWai
 		OutOfReach: chat.OutOfReach,
 		Owed:       chat.Owed,
 		Undecided:  chat.Undecided,
-		HadEmail:   chat.Email != "" && s.has(featureReplyEndsMissed),
+		HadEmail:   chat.Email != "",
 	}
 
 	if chat.State == Missed {

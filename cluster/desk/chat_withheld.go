@@ -20,7 +20,7 @@ func isSensitive(src ReadTx, chat *Chat) bool {
 // withholdsAutomaticMail reports whether a chat and its ticket email only what a person chose to send. The
 // chat may be nil.
 func withholdsAutomaticMail(src ReadTx, chat *Chat) bool {
-	return chat != nil && mayBeInDanger(src, chat) && featureWithholdInDanger.enabledAt(loadMeta(src).Level)
+	return chat != nil && mayBeInDanger(src, chat)
 }
 
 // WithholdsAutomaticMail reports whether a chat emails no message and no acknowledgement, because its patron
@@ -114,10 +114,6 @@ func (s *state) markDanger(chat *Chat, flagged bool) {
 // stopAutomaticMail cancels the automatic emails that were on their way when a chat was marked or became
 // urgent.
 func (s *state) stopAutomaticMail(chat *Chat) {
-	if !s.has(featureWithholdInDanger) {
-		return
-	}
-
 	if hasTimer(s.tx, TimerAnswer, chat.Number) {
 		s.stopTimers(chat.Number, TimerAnswer)
 		s.markWaitMoved(chat)

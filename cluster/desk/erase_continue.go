@@ -57,9 +57,7 @@ func (*ContinueErasure) apply(s *state) (Result, error) {
 		more = r.next()
 	}
 	s.markRedactedImports()
-	if s.has(featureEraseAllOldFAQText) {
-		s.removeOrphanedPictures(r.answers)
-	}
+	s.removeOrphanedPictures(r.answers)
 
 	if more {
 		put(s, r.work)

@@ -16,7 +16,7 @@ import (
 func faqHistorySearches() []tableSearch {
 	return []tableSearch{
 		searchEach(100, true, func(r *eraser, d *DeletedFAQ) {
-			if r.person.inDeletedFAQ(d, r.meta.Level) {
+			if r.person.inDeletedFAQ(d) {
 				r.erasure.Tally.Mentions += d.countRecords(r.tx)
 				r.answers = append(append(r.answers, d.FAQ.Answer), r.oldAnswers(d.history())...)
 				r.removeDeletedFAQ(d)
@@ -42,7 +42,7 @@ func faqHistorySearches() []tableSearch {
 func (c *erasureCounter) addFAQHistory() {
 	erased := map[uint64]bool{}
 	for d := range each[DeletedFAQ](c.src, Range{}) {
-		if c.person.inDeletedFAQ(d, FeatureLevel(c.src)) {
+		if c.person.inDeletedFAQ(d) {
 			erased[d.ID] = true
 			c.tally.Mentions += d.countRecords(c.src)
 		}
@@ -60,13 +60,11 @@ func (d *DeletedFAQ) countRecords(src ReadTx) uint64 {
 	return 1 + uint64(len(scan[FAQVersion](src, d.history().versions())))
 }
 
-func (p Person) inDeletedFAQ(d *DeletedFAQ, level uint64) bool {
+func (p Person) inDeletedFAQ(d *DeletedFAQ) bool {
 	faq := d.FAQ
-	if featureEraseAllOldFAQText.enabledAt(level) {
-		faq.Topics = slices.Clone(faq.Topics)
-		for _, rename := range faq.Renames {
-			faq.Topics = append(faq.Topics, rename.Was, rename.Now)
-		}
+	faq.Topics = slices.Clone(faq.Topics)
+	for _, rename := range faq.Renames {
+		faq.Topics = append(faq.Topics, rename.Was, rename.Now)
 	}
 	return p.inOldFAQ(faq)
 }

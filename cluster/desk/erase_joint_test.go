@@ -18,8 +18,8 @@ type jointThread struct {
 	mia, tutor, forward uint64
 }
 
-func newJointThread(t *testing.T, level uint64) jointThread {
-	s := jointThread{testStore: newStoreAtLevel(t, level)}
+func newJointThread(t *testing.T) jointThread {
+	s := jointThread{testStore: newTestStore(t)}
 	s.mia = s.receiveWithFile(0, miaAddress, "Mia Lindqvist", "thesis").Ticket
 	s.tutor = s.receiveWithFile(0, tutorAddress, "Tova Okafor", "grades").Ticket
 	s.do(ana, &desk.AddNote{Ticket: s.mia, Text: "early-thesis"})
@@ -55,7 +55,7 @@ func (s jointThread) assertExport(email string, ticket uint64, own string) {
 }
 
 func TestExportNamesJointEntries(t *testing.T) {
-	s := newJointThread(t, desk.Level)
+	s := newJointThread(t)
 	s.assertExport(miaAddress, s.mia, "early-thesis")
 	s.assertExport(tutorAddress, s.tutor, "early-grades")
 
@@ -78,12 +78,10 @@ func TestJointEntriesStayWithRemainingPatron(t *testing.T) {
 
 	for _, name := range []string{"target", "part", "unmerged target", "unmerged part", "upgraded target"} {
 		t.Run(name, func(t *testing.T) {
-			level := uint64(desk.Level)
+			s := newJointThread(t)
 			if strings.HasPrefix(name, "upgraded") {
-				level = desk.Floor
+				upgradeFrom(t, s.Store, 17)
 			}
-			s := newJointThread(t, level)
-			s.do(byAdmin, &desk.RaiseLevel{Level: desk.Level})
 			if strings.HasPrefix(name, "unmerged") {
 				s.do(ana, &desk.UnmergeTicket{Ticket: s.tutor})
 			}
@@ -179,7 +177,7 @@ func TestJointEntriesAreListedOnlyIfKept(t *testing.T) {
 		return n
 	}
 
-	s := newJointThread(t, desk.Level)
+	s := newJointThread(t)
 	s.do(ana, &desk.UnmergeTicket{Ticket: s.tutor})
 	got := []int{
 		listed(s, desk.Erase{Ticket: s.mia}),

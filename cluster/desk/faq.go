@@ -222,9 +222,6 @@ type VoteFAQ struct {
 	Changed bool `since:"18"` // it replaces the visitor's opposite vote
 }
 
-// CanChangeVotes reports whether VoteFAQ.Changed has any effect.
-func (r Reader) CanChangeVotes() bool { return featureChangedVotes.enabledAt(FeatureLevel(r.src)) }
-
 func (x *VoteFAQ) apply(s *state) (Result, error) {
 	faq := get[FAQ](s, faqKey(x.Slug))
 	if faq == nil || faq.State != FAQPublished {

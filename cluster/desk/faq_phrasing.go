@@ -267,7 +267,7 @@ const unwrittenAnswer = "To be written."
 
 func (x *AddPhrasing) startDraft(s *state, w *Phrasing) (Result, error) {
 	draft := FAQ{Slug: w.Target(), Question: x.Text, Answer: unwrittenAnswer, State: FAQDraft, Library: x.Library}
-	draft.ProvisionalSlug = s.has(featureProvisionalSlugs)
+	draft.ProvisionalSlug = true
 	return (&SetFAQ{FAQ: draft, New: true}).apply(s)
 }
 

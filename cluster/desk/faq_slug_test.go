@@ -12,7 +12,7 @@ import (
 func TestUpgradeFindsProvisionalSlugs(t *testing.T) {
 	const long = "Can Tove Hallberg of the history department renew her bankruptcy books?"
 	lena := desk.StaffActor("lena", "")
-	s := newStoreAtLevel(t, desk.Floor)
+	s := newTestStore(t)
 	faq := func(slug, question string, state desk.FAQState) desk.FAQ {
 		return desk.FAQ{Slug: slug, Question: question, Answer: "Yes.", State: state}
 	}
@@ -35,7 +35,7 @@ func TestUpgradeFindsProvisionalSlugs(t *testing.T) {
 	s.do(lena, &desk.AddPhrasing{Source: desk.PhrasingSource{Query: "ida owes"}, Text: "Ida owes", To: "ida-owes", Draft: true})
 	s.do(lena, &desk.SetFAQ{FAQ: faq("ida-owes", "Fines?", desk.FAQDraft)})
 
-	s.do(byAdmin, &desk.RaiseLevel{Level: desk.Level})
+	upgradeFrom(t, s.Store, 17)
 	var got []string
 	s.view(byAdmin, func(r desk.Reader) {
 		for _, q := range r.FAQs() {

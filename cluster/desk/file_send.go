@@ -26,7 +26,7 @@ func (x *AddFile) apply(s *state) (Result, error) {
 	}
 
 	limit := uint64(MaxFile)
-	if x.ForDraft && s.has(featureLargeReplyFiles) {
+	if x.ForDraft {
 		limit = MaxReplyFile
 	}
 

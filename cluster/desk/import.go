@@ -25,15 +25,12 @@ const (
 	ImportedRota         ImportKind = "rota"
 )
 
-// isKnownAt reports whether an Import can have this kind at a feature level.
-func (k ImportKind) isKnownAt(level uint64) bool {
+// isKnown reports whether an Import can have this kind.
+func (k ImportKind) isKnown() bool {
 	switch k {
-	case ImportedChats, ImportedTickets, ImportedFAQs, ImportedPatrons, ImportedStaff, ImportedSavedReplies, ImportedQuestions:
+	case ImportedChats, ImportedTickets, UndetectedConversations, ImportedFAQs, ImportedPatrons, ImportedStaff,
+		ImportedSavedReplies, ImportedQuestions, ImportedRota:
 		return true
-	case ImportedRota:
-		return featureStagedRotas.enabledAt(level)
-	case UndetectedConversations:
-		return featureStageAnyImport.enabledAt(level)
 	}
 	return false
 }
@@ -135,11 +132,11 @@ type SetImport struct {
 
 func (x *SetImport) fileHashes() []string { return []string{x.File} }
 
-func (x *SetImport) check(level uint64) error {
+func (x *SetImport) check() error {
 	switch {
 	case !isPlainText(x.ID, 64):
 		return refuseField(Invalid, FieldImport)
-	case !x.Kind.isKnownAt(level):
+	case !x.Kind.isKnown():
 		return refuseField(Invalid, "kind")
 	case !isHexHash(x.File):
 		return refuseField(Invalid, FieldFile)
@@ -156,10 +153,10 @@ func invalidMapping(f FieldValue) bool {
 }
 
 func (x *SetImport) apply(s *state) (Result, error) {
-	if !s.actor().mayStage(x.Kind, s.meta.Level) {
+	if !s.actor().mayStage(x.Kind) {
 		return Result{}, refuse(NotAllowed)
 	}
-	if err := x.check(s.meta.Level); err != nil {
+	if err := x.check(); err != nil {
 		return Result{}, err
 	}
 	if err := s.checkImportTargets(x.Departments); err != nil {
@@ -199,7 +196,7 @@ func (x *SetImport) apply(s *state) (Result, error) {
 // outside any library share one count. Saved replies are counted apart and by uploader, so that staff
 // cannot use up the leads' imports.
 func (s *state) unfinishedImports(kind ImportKind) (n int) {
-	byUploader := func(k ImportKind) bool { return k == ImportedSavedReplies && s.has(featureStageAnyImport) }
+	byUploader := func(k ImportKind) bool { return k == ImportedSavedReplies }
 	own := homeLibraryOf(s.tx, s.staffActor())
 	for _, i := range find[Import](s, Range{}) {
 		switch {
@@ -318,7 +315,7 @@ func (s *state) expireImports() int { return s.dropImports(s.now) }
 
 // Imports lists the imports that the actor may manage, newest first.
 func (r Reader) Imports() []*Import {
-	if !r.CanStageImport(ImportedSavedReplies) && !r.require(ImportRecords) {
+	if !r.who.mayStage(ImportedSavedReplies) && !r.require(ImportRecords) {
 		return nil
 	}
 

@@ -18,20 +18,14 @@ func (who AccessSubject) ownsImport(by string) bool {
 }
 
 // mayStage reports whether the subject may stage a file of this kind, and discard it.
-func (who AccessSubject) mayStage(kind ImportKind, level uint64) bool {
+func (who AccessSubject) mayStage(kind ImportKind) bool {
 	ownReplies := kind == ImportedSavedReplies && Can(who, WriteSavedReplies, AccessObject{Owner: who.ID})
-	return Can(who, ImportRecords, AccessObject{}) || (ownReplies && featureStageAnyImport.enabledAt(level))
-}
-
-// CanStageImport reports whether SetImport accepts a file of this kind from the actor.
-func (r Reader) CanStageImport(kind ImportKind) bool {
-	level := FeatureLevel(r.src)
-	return r.who.mayStage(kind, level) && kind.isKnownAt(level)
+	return Can(who, ImportRecords, AccessObject{}) || ownReplies
 }
 
 // managesImport reports whether the actor may read an import.
 func (r Reader) managesImport(i *Import) bool {
-	return r.who.ownsImport(i.By) && r.who.mayStage(i.Kind, FeatureLevel(r.src))
+	return r.who.ownsImport(i.By) && r.who.mayStage(i.Kind)
 }
 
 // startedBy returns the subject whose permissions limit the departments of an import.

@@ -11,7 +11,7 @@ type UndoImport struct{ ID string }
 
 func (x *UndoImport) apply(s *state) (Result, error) {
 	i := s.ownImport(x.ID)
-	if i == nil || !s.actor().mayStage(i.Kind, s.meta.Level) {
+	if i == nil || !s.actor().mayStage(i.Kind) {
 		if err := s.authorize(ImportRecords, AccessObject{}); err != nil {
 			return Result{}, err
 		}

@@ -31,7 +31,7 @@ func (s *state) firstCopy(x *IngestMail) *TicketEntry {
 			continue
 		}
 
-		if x.namesOtherPatron(e) || (s.has(featureStrictCopies) && !s.hasSameSubjectAndFiles(x, m, e)) {
+		if x.namesOtherPatron(e) || !s.hasSameSubjectAndFiles(x, m, e) {
 			continue
 		}
 
@@ -83,11 +83,9 @@ func (s *state) addCopy(x *IngestMail, e *TicketEntry) Result {
 		return result
 	}
 
+	// The record may be of another email with this Message-ID.
 	known := get[mailID](s, mailIDKey(x.MessageID, x.Group))
-	cameHereBefore := known != nil
-	if cameHereBefore && s.has(featureStrictCopies) { // the record may be of another email with this Message-ID
-		cameHereBefore = known.Ticket == e.Ticket && known.Entry == e.N
-	}
+	cameHereBefore := known != nil && known.Ticket == e.Ticket && known.Entry == e.N
 	elsewhere := !cameHereBefore && !s.isInDepartment(e.Ticket, x.Department)
 
 	s.rememberMail(x, e.Ticket, e.N)

@@ -156,24 +156,21 @@ func TestCopyOfHeldMailInAFullTicket(t *testing.T) {
 	})
 }
 
-// Nodes of the previous release would not compare subjects, or name the addressees.
-func TestCopiesAtThePreviousLevel(t *testing.T) {
-	for level, want := range map[uint64]string{desk.Floor: "1 1", desk.Level: "2 2"} {
-		s := newStoreAtLevel(t, level)
-		var last desk.Result
-		for _, subject := range []string{"Scan 1", "Scan 2"} {
-			last = s.do(node, &desk.IngestMail{
-				Group: "reference", Department: "reference", Addressees: []string{"digital"}, DedupeKey: subject, MessageID: "<a@x>",
-				From: "bea@patron.test", Subject: subject, Text: "Attached", Kind: desk.MailHuman, Auth: desk.AuthPass, Silent: true,
-			})
-		}
-
-		s.view(node, func(r desk.Reader) {
-			if got := fmt.Sprint(last.Ticket, must1(r.Ticket(last.Ticket)).Entries); got != want {
-				t.Errorf("level %d: got ticket and entries %s, want %s", level, got, want)
-			}
+func TestSameMessageIDWithAnotherSubjectIsNoCopy(t *testing.T) {
+	s := newTestStore(t)
+	var last desk.Result
+	for _, subject := range []string{"Scan 1", "Scan 2"} {
+		last = s.do(node, &desk.IngestMail{
+			Group: "reference", Department: "reference", Addressees: []string{"digital"}, DedupeKey: subject, MessageID: "<a@x>",
+			From: "bea@patron.test", Subject: subject, Text: "Attached", Kind: desk.MailHuman, Auth: desk.AuthPass, Silent: true,
 		})
 	}
+
+	s.view(node, func(r desk.Reader) {
+		if entries := must1(r.Ticket(last.Ticket)).Entries; last.Ticket != 2 || entries != 2 {
+			t.Errorf("got ticket %d with %d entries, want ticket 2 with 2", last.Ticket, entries)
+		}
+	})
 }
 
 // BenchmarkMailToOtherDepartment ingests a question and its tagged copy, with a short and a long subject.

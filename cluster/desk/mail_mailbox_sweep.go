@@ -27,7 +27,7 @@ func (r Reader) LastErasure() uint64 {
 type MailboxSweep struct {
 	Erasure   uint64 // what LastErasure was when it began
 	Unmatched int    // emails that match no record, and so stay
-	Sent      bool   // it included the Sent folder
+	Sent      bool   // it included the Sent folder, which no sweep below level 18 did
 }
 
 // mailboxSweepFormat is the stored form. Level 17 may have stored only the first field.
@@ -63,10 +63,9 @@ const (
 
 // ErasedMailbox is a mailbox's progress with an erasure.
 type ErasedMailbox struct {
-	Name         string // the account's address, or else its login name
-	State        SweepState
-	Unmatched    int  // MailboxSweep.Unmatched, even if that sweep predates the erasure
-	ExcludesSent bool // the feature level allows no deletion from Sent
+	Name      string // the account's address, or else its login name
+	State     SweepState
+	Unmatched int // MailboxSweep.Unmatched, even if that sweep predates the erasure
 }
 
 // ErasedMailboxes returns the progress of those accounts that have a mailbox.
@@ -77,17 +76,16 @@ func (r Reader) ErasedMailboxes(e *Erasure, accounts []*MailAccount) (out []Eras
 		switch {
 		case a.IMAP == "":
 			continue
-		case last.Erasure >= e.ID && (last.Sent || !r.SweepsSent()):
+		case last.Erasure >= e.ID && last.Sent:
 			state = SweepDone
 		case a.Off || a.Unconfirmed():
 			state = SweepDisabled
 		}
 
 		out = append(out, ErasedMailbox{
-			Name:         cmp.Or(a.Address, a.MailboxUser(), a.ID),
-			State:        state,
-			Unmatched:    last.Unmatched,
-			ExcludesSent: !r.SweepsSent(),
+			Name:      cmp.Or(a.Address, a.MailboxUser(), a.ID),
+			State:     state,
+			Unmatched: last.Unmatched,
 		})
 	}
 	return out

@@ -41,11 +41,6 @@ func (s *state) bypassBlock(x *IngestMail) *IngestMail {
 // notifies that department.
 func (s *state) recordOtherDepartment(x *IngestMail, filed Result, department string) {
 	t := s.loadTicket(filed.Ticket)
-	if !s.has(featureNotifyOtherDepartment) {
-		s.addSystemEntry(t, SentToOtherDepartment, department, 0)
-		return
-	}
-
 	if slices.Contains(s.otherDepartmentsSince(t, filed.Entry), department) { // through another copy
 		return
 	}

@@ -214,8 +214,3 @@ func (s *state) queueEnvelope(e *TicketEntry, from, why string) *MailOut {
 	put(s, e)
 	return m
 }
-
-// CanTimeMessageIDs reports whether every node recognises a Message-ID that contains its entry's time.
-func (r Reader) CanTimeMessageIDs() bool {
-	return featureTimedMessageIDs.enabledAt(FeatureLevel(r.src))
-}

@@ -262,7 +262,7 @@ func (s *state) newMailTicket(x *IngestMail, e TicketEntry, m ticketMatch, route
 // question. Authentication need not pass, because email within a Microsoft 365 tenant has no result.
 func (s *state) isStaffForward(x *IngestMail) bool {
 	forwarded := x.Kind == MailHuman && x.PassedOn && authorAddress(x.From, x.Others) != ""
-	return s.has(featureStaffForwardsNoFlood) && forwarded && !x.Auth.suspect() && s.staffWithAddress(x.From) != ""
+	return forwarded && !x.Auth.suspect() && s.staffWithAddress(x.From) != ""
 }
 
 // endedLongAgo reports whether a ticket was closed so long ago that new mail opens another one.

@@ -28,9 +28,6 @@ const (
 // composeDelay is how long after the closing of its ticket the last reply may have been composed.
 const composeDelay = time.Minute
 
-// SweepsSent reports whether the feature level allows deleting from Sent folders.
-func (r Reader) SweepsSent() bool { return featureSweepSent.enabledAt(FeatureLevel(r.src)) }
-
 // SentMailFates returns the fate of each email. Nodes only.
 func (r Reader) SentMailFates(emails []SentMail) []MailFate {
 	if !r.require(NodeOperations) {

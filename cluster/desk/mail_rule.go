@@ -82,9 +82,6 @@ func foldPhrase(text string) string {
 	return strings.ToLower(strings.ToUpper(strings.ReplaceAll(strings.Join(words, " "), "’", "'")))
 }
 
-// CanSetEmailRules reports whether the desk's feature level stores Department.EmailRules.
-func (r Reader) CanSetEmailRules() bool { return featureEmailRules.enabledAt(FeatureLevel(r.src)) }
-
 // checkEmailRules validates the new and changed rules of d. As in checkRoutes, a stored one may be stale.
 func (s *state) checkEmailRules(d *Department) error {
 	if len(d.EmailRules) > MaxEmailRules {

@@ -34,9 +34,6 @@ func Migrate(tx Tx, tail []Envelope) (Replay, error) {
 	// The steps emit events. They follow the tail, whose commands refer to sequence numbers.
 	if m.converting {
 		m.raise(Floor, 0)
-		for more := true; more && tx.Err() == nil; {
-			m.step(0, func(s *state) { more = s.migrateBatch() })
-		}
 	}
 
 	if err := tx.Err(); err != nil {
@@ -74,6 +71,10 @@ func (m *migration) replay(env Envelope) error {
 		switch x := env.Command.(type) {
 		case *CheckDigest:
 			return nil // its digest comes from the old rules
+		case *Expire:
+			if m.level <= lastSweptLevel { // it may remove the entries that summaries are made from
+				m.runBatches(0, (*state).summarizeOldTickets)
+			}
 		case *RaiseLevel:
 			if nodesSupport(m.tx, x.Level) {
 				m.raise(min(x.Level, Floor), env.Stamp)
@@ -92,8 +93,24 @@ func (m *migration) replay(env Envelope) error {
 	return nil
 }
 
-// raise runs the outstanding steps up to a level, and emits LevelRaised.
+// raise brings the records up to a level.
 func (m *migration) raise(to uint64, at Time) {
+	if m.level <= lastSweptLevel && to > lastSweptLevel {
+		m.runSteps(lastSweptLevel, at)
+		m.runBatches(at, (*state).migrateBatch)
+	}
+	m.runSteps(to, at)
+}
+
+// runBatches repeats batch until it reports that there is no more to do.
+func (m *migration) runBatches(at Time, batch func(*state) (more bool)) {
+	for more := true; more && m.tx.Err() == nil; {
+		m.step(at, func(s *state) { more = batch(s) })
+	}
+}
+
+// runSteps runs the outstanding steps up to a level, and emits LevelRaised.
+func (m *migration) runSteps(to uint64, at Time) {
 	if to <= m.level {
 		return
 	}
@@ -108,7 +125,7 @@ func (m *migration) raise(to uint64, at Time) {
 // step runs change like a node's RaiseLevel, at the given time or that of the last command,
 // whichever is later. Each step has its own state, which limits the size of the undo log.
 func (m *migration) step(at Time, change func(*state)) {
-	s := &state{tx: m.tx, meta: loadMeta(m.tx)}
+	s := &state{tx: m.tx, meta: loadMeta(m.tx), migrating: true}
 	s.now = max(at, s.meta.Last)
 	s.env = Envelope{Request: Request{Actor: NodeActor("upgrade"), Command: &RaiseLevel{Level: Floor}}, Stamp: s.now}
 

@@ -152,7 +152,7 @@ func holdInTarget(s *desktest.Store, from desk.EntryRef, target uint64) {
 	})
 }
 
-// A desk at Floor may not have migrated all its tickets yet. Loading one migrates it, which copies
+// While Migrate applies the tail, tickets may not be migrated yet. Loading one migrates it, which copies
 // senders' addresses into Ticket.Waiting. That can happen after an erasure has searched the tickets.
 func TestErasureRemovesInferredWait(t *testing.T) {
 	d := newPatronDesk(t, desk.Floor)
@@ -265,6 +265,48 @@ func TestSilentForwardFromBeforeUpgradeComesBack(t *testing.T) {
 	s.view(ana, func(r desk.Reader) {
 		if got := must1(r.Ticket(n)); got.State != desk.TicketOpen || len(r.AwaitedForwards(got)) != 1 {
 			t.Errorf("got status %q, want an open ticket that waits for its forward", got.State)
+		}
+	})
+}
+
+// Covering whatever makes a reply due began at level 18, after the step that opens this ticket.
+func TestUpgradeLeavesReopenedTicketWithAbsentAssignee(t *testing.T) {
+	s := newTestStore(t)
+	n := s.ingest(miaAddress, "reference")
+	s.do(ana, &desk.ForwardTicket{Ticket: n, To: []string{serviceDesk}, Subject: "Fwd: How?", Text: "Can you check?"})
+	s.do(ana, &desk.ReplyTicket{Ticket: n, Text: "I have asked.", State: desk.TicketPending})
+	s.do(ana, &desk.SetOutOfOffice{OutOfOffice: desk.OutOfOffice{Until: s.Now().Add(48 * time.Hour)}})
+	edit(s.Store, func(ticket *desk.Ticket) {
+		if ticket.Number == n {
+			ticket.State = desk.TicketPending
+			ticket.WaitingSince = 0
+			ticket.Assignee = "ana"
+			ticket.KeptFor = ""
+		}
+	})
+
+	upgradeFrom(t, s.Store, 7)
+	s.view(ana, func(r desk.Reader) {
+		if got := must1(r.Ticket(n)); got.State != desk.TicketOpen || got.Assignee != "ana" {
+			t.Errorf("got a %s ticket of %q, want an open one of ana", got.State, got.Assignee)
+		}
+	})
+}
+
+// Statistics need the summary of a ticket, which is made from its entries.
+func TestExpireInTheTailKeepsTheSummaryOfOldTickets(t *testing.T) {
+	s := newTestStore(t)
+	n := s.ingest(miaAddress, "reference")
+	s.do(ana, &desk.ReplyTicket{Ticket: n, Text: "Like this.", State: desk.TicketClosed})
+	maskAsBeforeLevel8(s.Store)
+	rewind(s.Store, 5)
+
+	expire := desk.Envelope{Request: desk.Request{Actor: node, Command: &desk.Expire{}}, Stamp: s.Now().Add(11 * 365 * 24 * time.Hour)}
+	write(s.Store, func(tx desk.Tx) { must1(desk.Migrate(tx, []desk.Envelope{expire})) })
+	s.assertWordsStored(false, "Like this.")
+	s.view(node, func(r desk.Reader) {
+		if got := must1(r.Ticket(n)); got.Channel != desk.ChannelEmail || got.FirstReply == 0 {
+			t.Errorf("got the channel %q and the first reply at %v, want an answered email", got.Channel, got.FirstReply)
 		}
 	})
 }

@@ -45,10 +45,18 @@ func (s *state) migrateRecords(from, to uint64) {
 		s.failOrphanedTexts()
 		s.unassignDeparted(byTurn, "")
 	}
+
+	if passes(18) {
+		s.markProvisionalSlugs()
+	}
 }
 
-// migrateBatch continues the migrations up to Floor that a running desk does in the background, from
-// a timer or in Expire. It reports whether there may be more to do.
+// lastSweptLevel is the highest level at which a desk may have batches of migrateBatch left. They
+// follow the steps up to that level, and precede the later ones. A new desk needs none.
+const lastSweptLevel = 17
+
+// migrateBatch continues the migrations that earlier releases ran in the background, from a timer or
+// in Expire. It reports whether there may be more to do.
 func (s *state) migrateBatch() (more bool) {
 	if hasTimer(s.tx, TimerTickets, 0) {
 		s.stopTimers(0, TimerTickets)
@@ -56,8 +64,8 @@ func (s *state) migrateBatch() (more bool) {
 		return true
 	}
 
-	// The order is that of Expire. Summaries need the entries, and an addition would postpone the
-	// deletion of a ticket's text.
+	// The order matters. Summaries need the entries, and an addition would postpone the deletion of a
+	// ticket's text.
 	return s.summarizeOldTickets() ||
 		s.sweepOldRecords() >= batchRecords ||
 		s.findOldAdditions() >= batchRecords

@@ -85,18 +85,62 @@ func TestMigrateOnlyAppliesTailAtFloor(t *testing.T) {
 	}
 }
 
-func TestLeavingFloorFinishesSweepsInBatches(t *testing.T) {
-	records := recordsAtLevel(t, desk.Floor, 800)
-	commands := 0
-	for desk.FeatureLevel(records) == desk.Floor {
-		commands++
-		result, _, err := desk.Apply(records, adminEnvelope(&desk.RaiseLevel{Level: desk.Floor + 1}))
-		if more := desk.FeatureLevel(records) == desk.Floor; err != nil || more != (result.Value == desk.ResultMore) || commands > 10 {
-			t.Fatalf("command %d: got %+v, %v at level %d", commands, result, err, desk.FeatureLevel(records))
+// levelsRaised returns the levels of the LevelRaised events, oldest first.
+func levelsRaised(records *desktest.Memory) (levels []uint64) {
+	desk.Rewrite(records.Clone(), func(_ desk.Table, r any) bool {
+		if e, ok := r.(*desk.Event); ok && e.Kind == desk.LevelRaised {
+			levels = append(levels, e.N)
+		}
+		return true
+	})
+	return levels
+}
+
+func countRecords(src desk.ReadTx, table desk.Table) (n int) {
+	for range src.Scan(table, desk.Range{}) {
+		n++
+	}
+	return n
+}
+
+// An upgrade through 0.17.0 passes level 17, where it finishes the sweeps.
+func TestMigrateFinishesSweepsOnTheWayToLevel18(t *testing.T) {
+	tails := map[string][]desk.Envelope{
+		"no tail":           nil,
+		"raise in the tail": {adminEnvelope(&desk.RaiseLevel{Level: 18})},
+	}
+	for name, tail := range tails {
+		for level, want := range map[uint64][]uint64{16: {16, 17, 18}, 17: {17, 18}} {
+			records := recordsAtLevel(t, level, 250)
+			desk.Rewrite(records, func(_ desk.Table, r any) bool {
+				if ticket, ok := r.(*desk.Ticket); ok {
+					ticket.Channel = ""
+				}
+				return true
+			})
+
+			must1(desk.Migrate(records, tail))
+			if got := levelsRaised(records); !slices.Equal(got, want) {
+				t.Errorf("%s, from level %d: got the levels %v, want %v", name, level, got, want)
+			}
+			if last := must1(records.Reader(node).Ticket(250)); last.Channel != desk.ChannelForm {
+				t.Errorf("%s, from level %d: got the channel %q in the last batch, want it summarized", name, level, last.Channel)
+			}
 		}
 	}
+}
 
-	if commands < 2 {
-		t.Errorf("got %d command, want the work split into several", commands)
+// A node of 0.17.0 stores no sweep either when it applies a new desk's first command.
+func TestNewDeskNeedsNoSweeps(t *testing.T) {
+	records := recordsAtLevel(t, desk.Floor, 1)
+	if _, _, err := desk.Apply(records, adminEnvelope(&desk.RaiseLevel{Level: desk.Level})); err != nil {
+		t.Fatal(err)
+	}
+
+	if got := countRecords(records, "sweep"); got != 0 {
+		t.Errorf("got %d sweep records, want none", got)
+	}
+	if got, want := levelsRaised(records), []uint64{desk.Floor, desk.Level}; !slices.Equal(got, want) {
+		t.Errorf("got the levels %v, want %v", got, want)
 	}
 }

@@ -5,8 +5,8 @@ package desk
 import "time"
 
 // Tickets from before level 4 have no recorded waits. inferWaits derives them from the entries when
-// a command first loads the ticket, and a timer migrates the rest in batches so that lists are
-// complete. No ticket changes state. Recently closed tickets whose patron wrote last are listed as
+// Migrate first loads the ticket, and migrateBatch does the rest. TimerTickets marks that work as
+// unfinished. No ticket changes state. Recently closed tickets whose patron wrote last are listed as
 // overlooked.
 
 // recentlyClosed is the maximum age of the last message of a ticket that is listed as overlooked.

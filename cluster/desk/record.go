@@ -69,7 +69,6 @@ const (
 	byHash       Index = "hash"       // hash of a file that the record refers to
 	byTurn       Index = "turn"       // ticket state, department, time of entering the state, number
 	byAssignee   Index = "assignee"   // assignee, ticket state, time of entering the state, number
-	byUnread     Index = "unread"     // assignee, department, number; only unread tickets
 	byEnd        Index = "ended"      // department, end time; only records not yet masked
 	byTexts      Index = "texts"      // end time; only masked records that still have text
 	byFile       Index = "file"       // ID of an attached File

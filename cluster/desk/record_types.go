@@ -172,7 +172,7 @@ var recordTypes = []recordType{
 		patrons: RetainedChats,
 	},
 	{
-		zero: &Ticket{}, indexes: []Index{byTurn, byAssignee, byChat, byEmail, byEnd, byUnread, byTexts, byOpened},
+		zero: &Ticket{}, indexes: []Index{byTurn, byAssignee, byChat, byEmail, byEnd, byTexts, byOpened},
 		holds: "name, addresses, subject and free-text fields of a ticket; after that, only its times, tags and options",
 		until: untilRetentionEnds,
 		why:   "staff reply by email; the rest is kept for statistics", patrons: RetainedMail,

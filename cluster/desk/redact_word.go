@@ -11,15 +11,9 @@ import (
 // redactText removes a phrase from a text of a record, and reports whether it occurred. Redacting a word
 // always goes through it, so that a preview finds exactly what the command removes.
 func (s *state) redactText(in record, text string, p mask.Phrase) (string, bool) {
-	matches := s.findPhrase(p, text)
+	matches := p.Find(text)
 	s.preview.add(in, text, matches)
 	return mask.RedactMatches(text, matches), len(matches) > 0
-}
-
-func (s *state) findPhrase(p mask.Phrase, text string) []mask.Match {
-	p.InLinks = s.has(featureRedactInLinks)
-	p.InItalics = s.has(featureRedactInItalics)
-	return p.Find(text)
 }
 
 // redactNames removes a phrase from a list of names in place, and reports whether any had it.

@@ -86,19 +86,11 @@ func (d *Department) RetentionPeriod() time.Duration {
 // expireConversations closes answered tickets, masks the chats and tickets whose retention period is
 // over, and removes the texts of those that ended years ago.
 func (s *state) expireConversations() int {
-	sweeping := !s.has(featureSweepsComplete)
-	if sweeping && s.summarizeOldTickets() { // finish this before any of their entries are removed
-		return batchRecords
-	}
 	if s.closeAnswered() {
 		return batchRecords
 	}
 
-	n := s.maskExpired() + s.expireTexts()
-	if sweeping {
-		n += s.sweepOldRecords()
-	}
-	return n
+	return s.maskExpired() + s.expireTexts()
 }
 
 // maskExpired masks a limited number of chats and tickets. It returns how many records it changed.

@@ -56,13 +56,6 @@ func (s *state) personalText(r record) string {
 // expireLateAdditions masks the chats and tickets whose additions have expired. It returns the
 // number of records changed.
 func (s *state) expireLateAdditions() (n int) {
-	if !s.has(featureSweepsComplete) {
-		n = s.findOldAdditions()
-	}
-	if n >= batchRecords {
-		return n
-	}
-
 	for _, a := range find[lateAddition](s, Range{}) {
 		changed, done := s.maskAddition(a)
 		if done {

@@ -44,9 +44,6 @@ func ActiveShifts(shifts []Shift) []Shift {
 	return slices.DeleteFunc(slices.Clone(shifts), func(s Shift) bool { return s.Archived })
 }
 
-// CanArchiveShifts reports whether the desk's feature level stores Shift.Archived.
-func (r Reader) CanArchiveShifts() bool { return featureArchivedShifts.enabledAt(FeatureLevel(r.src)) }
-
 // Limits on a rota, which has to fit into one command.
 const (
 	MaxShifts          = 1000

@@ -60,11 +60,6 @@ func (c *SavedReply) Validate() error {
 	return checkText(c.Text, FieldText)
 }
 
-// CanTagSavedReplies reports whether the desk stores SavedReply.Tags and SavedReply.Status.
-func (r Reader) CanTagSavedReplies() bool {
-	return featureSavedReplyActions.enabledAt(FeatureLevel(r.src))
-}
-
 // SetSavedReply creates or updates a saved reply: the actor's own or, for leads, a shared one.
 type SetSavedReply struct{ SavedReply SavedReply }
 

@@ -29,9 +29,6 @@ func (s *state) isAskable(department, account string) bool {
 	return account != "" && isAskable(s.tx, get[Department](s, departmentKey(department)), get[Staff](s, staffKey(account)))
 }
 
-// CanBeAskedFor reports whether the desk's feature level lets patrons ask for staff by name.
-func (r Reader) CanBeAskedFor() bool { return featureAskForStaff.enabledAt(FeatureLevel(r.src)) }
-
 // AgreedToBeAsked reports whether an account has set SetStaffProfile.Askable.
 func (r Reader) AgreedToBeAsked(account string) bool {
 	return r.requireAccount(account) && load[askableStaff](r.src, staffKey(account)) != nil

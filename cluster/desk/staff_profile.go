@@ -50,9 +50,7 @@ func (x *SetStaffProfile) apply(s *state) (Result, error) {
 		put(s, signature)
 	}
 
-	if s.has(featureAskForStaff) {
-		putOrRemove(s, &askableStaff{Account: x.Account}, x.Askable)
-	}
+	putOrRemove(s, &askableStaff{Account: x.Account}, x.Askable)
 
 	p.PublicName = x.PublicName
 	put(s, p)

@@ -30,6 +30,7 @@ type state struct {
 
 	cardMasked bool   // see Result.CardMasked
 	silent     bool   // see silently
+	migrating  bool   // a step of Migrate is running, not a command
 	reclosing  uint64 // a ticket that webhooks already know as closed; see UnmergeTicket
 
 	preview    *previewBuilder // nil except in Reader.PreviewRedaction

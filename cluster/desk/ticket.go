@@ -181,9 +181,6 @@ func (t *Ticket) entries() []IndexEntry {
 		out = append(out, IndexEntry{byAssignee, at(key("").word(t.Assignee).word(string(ListAnswerCheck)))})
 	}
 
-	if t.Merged == 0 && t.Unread > 0 && t.List() == t.State {
-		out = append(out, IndexEntry{byUnread, string(t.unreadEntry())})
-	}
 	if t.Chat != 0 {
 		out = append(out, IndexEntry{byChat, string(key("").num(t.Chat))})
 	}

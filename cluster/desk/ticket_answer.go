@@ -193,9 +193,6 @@ type AddNote struct {
 	Formatted  bool `since:"18"` // as TicketEntry.Formatted; only with DraftReply
 }
 
-// CanMarkDraftReply reports whether the desk's feature level supports AddNote.DraftReply.
-func (r Reader) CanMarkDraftReply() bool { return featureDraftNotes.enabledAt(loadMeta(r.src).Level) }
-
 func (x *AddNote) apply(s *state) (Result, error) {
 	if err := firstError(checkBody(x.Text, FieldText, false), checkShort(x.Resend, "resend", 64)); err != nil {
 		return Result{}, err
@@ -263,8 +260,7 @@ func (s *state) admitHeldEntry(t *Ticket, e *TicketEntry) (Result, error) {
 		}
 	case own.tracksOmittedCc() && own.HasParticipant(e.Email): // accepting an email does not select its sender again
 		s.markLaterEmail(own, e)
-		omitsUnticked = s.has(featureSecondAddressOmitsCc) &&
-			slices.ContainsFunc(own.Listed, func(a string) bool { return !e.HasSenderOrRecipient(a) })
+		omitsUnticked = slices.ContainsFunc(own.Listed, func(a string) bool { return !e.HasSenderOrRecipient(a) })
 	case !containsAddress(own.Recipients(), e.Email) && len(own.Cc) >= MaxCc:
 		return Result{}, refuseField(Busy, FieldCc)
 	default:
@@ -323,9 +319,7 @@ func (x *ResendEntry) apply(s *state) (Result, error) {
 	}
 
 	if t.Parent != 0 {
-		if s.has(featureSilentTeams) {
-			s.endReasons(t.Number, func(r OpenReason) bool { return r.awaitsTeam() && r.causedBy(e) })
-		}
+		s.endReasons(t.Number, func(r OpenReason) bool { return r.awaitsTeam() && r.causedBy(e) })
 		s.addReason(ReasonAwaitsTeam, e)
 	}
 

@@ -17,7 +17,8 @@ type AssignTicket struct {
 	Why        string // added as a note for the new assignee
 	Move       bool   `since:"5"` // give it to Department's library; the former library loses access
 
-	// Undo makes this the reversal of an earlier change, which also restores Ticket.KeptFor.
+	// Undo makes this the reversal of an earlier change, which also restores Ticket.KeptFor. Only releases
+	// up to 0.17.0 propose that; see UndoTicketChange.
 	Undo    bool   `since:"17"`
 	KeptFor string `since:"17"`
 }
@@ -167,7 +168,7 @@ func (x *SetTicketState) apply(s *state) (Result, error) {
 	}
 
 	opens := x.State == TicketNew || x.State == TicketOpen
-	onlyUnsnoozes := t.State == x.State && opens && t.SnoozedUntil != 0 && s.has(featureSnoozeEntries)
+	onlyUnsnoozes := t.State == x.State && opens && t.SnoozedUntil != 0
 	if onlyUnsnoozes {
 		return (&SnoozeTicket{Ticket: t.Number, Seen: x.Seen}).apply(s)
 	}
@@ -181,7 +182,7 @@ func (x *SetTicketState) apply(s *state) (Result, error) {
 	s.beginChange(t, false)
 	var result Result
 	if opens {
-		if !s.has(featureExactUndo) || !s.hasWaits(t) { // otherwise a later message has reopened it
+		if !s.hasWaits(t) { // otherwise a later message has reopened it
 			s.undoNoAnswer(t, 0)
 		}
 		s.setAnswered(t, x.State == TicketOpen)
@@ -202,7 +203,7 @@ func (x *SetTicketState) apply(s *state) (Result, error) {
 	}
 
 	s.setRestingState(t, x.State)
-	if opens && s.has(featureCoverWhenDue) { // only TicketOpen counts as waiting for staff; see setAnswered
+	if opens { // only TicketOpen counts as waiting for staff; see setAnswered
 		t.LeftAs = TicketOpen
 	}
 	if x.ResumeCheck && x.State == TicketPending && t.Check.At != 0 {
@@ -273,7 +274,7 @@ func (x *TagTicket) apply(s *state) (Result, error) {
 // addTags adds tags, which d must allow unless it is nil. The caller stores the ticket.
 func (s *state) addTags(t *Ticket, d *Department, tags []string) error {
 	for _, tag := range tags {
-		returns := s.has(featureExactUndo) && t.Untagged == tagChecksum(d.CurrentTag(tag)) && isPlainText(tag, 64)
+		returns := t.Untagged == tagChecksum(d.CurrentTag(tag)) && isPlainText(tag, 64)
 		if !d.allowsTag(tag) && !returns {
 			return refuseField(Invalid, FieldTag)
 		}

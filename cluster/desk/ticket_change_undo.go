@@ -75,10 +75,6 @@ type pendingUndo struct {
 
 // beginChange is called before a command changes t in a way that UndoTicketChange can reverse.
 func (s *state) beginChange(t *Ticket, isAssignment bool) {
-	if !s.has(featureExactUndo) {
-		return
-	}
-
 	p := pendingUndo{ticket: t.Number, reasons: openReasons(s.tx, s.withMerged(t))}
 	p.From = s.meta.Seq
 	p.Assignment = isAssignment

@@ -198,10 +198,6 @@ func (t *Ticket) isDue() bool {
 // coverNewlyDue runs after each command, so that none can leave a ticket with an absent assignee by putting
 // it on their list.
 func (s *state) coverNewlyDue() {
-	if !s.has(featureCoverWhenDue) {
-		return
-	}
-
 	for _, c := range s.ticketChanges {
 		if c.before == nil || slices.Contains(s.uncovered, c.number) {
 			continue
@@ -253,7 +249,7 @@ func (s *state) assignByStaff(t *Ticket, to, department string) Result {
 	me := s.staffActor()
 	covers := to == "" || (to == me && t.Assignee == "")
 	changesDepartment := department != "" && department != t.Department
-	ownerClaims := to == t.KeptFor && s.has(featureCoverWhenDue)
+	ownerClaims := to == t.KeptFor
 	if !covers || changesDepartment || ownerClaims {
 		t.KeptFor = ""
 	}

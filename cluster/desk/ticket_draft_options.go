@@ -65,7 +65,7 @@ func (r Reader) DraftStatus(t *Ticket, text string, o ReplyOptions) TicketState 
 }
 
 func draftStatus(src ReadTx, t *Ticket, account, text string, o ReplyOptions) TicketState {
-	if o.State != TicketClosed || !featureSavedReplyActions.enabledAt(FeatureLevel(src)) {
+	if o.State != TicketClosed {
 		return o.State
 	}
 

@@ -23,9 +23,6 @@ const (
 // MaxAttachedBytes.
 const FieldReplyFiles = "reply_files"
 
-// CanLinkFiles reports whether the desk's feature level supports MaxReplyFile and MaxReplyBytes.
-func (r Reader) CanLinkFiles() bool { return featureLargeReplyFiles.enabledAt(loadMeta(r.src).Level) }
-
 // SplitLinkedFiles divides a reply's files into those that its email carries and those that it links
 // to, keeping their order. The pictures that the text shows get the room first, and then each other
 // file that still fits.
@@ -127,7 +124,7 @@ func (s *state) attachFiles(ticket, entry uint64, files []*File) {
 func (s *state) filesToAttach(t *Ticket, ids []string) ([]*File, error) {
 	limit := uint64(MaxAttachedBytes)
 	field := FieldAttached
-	if t.Parent == 0 && s.has(featureLargeReplyFiles) { // a forward has no links
+	if t.Parent == 0 { // a forward has no links
 		limit = MaxReplyBytes
 		field = FieldReplyFiles
 	}

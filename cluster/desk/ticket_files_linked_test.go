@@ -34,15 +34,6 @@ func TestLargeFilesAreOnlyForRepliesAndNotes(t *testing.T) {
 	s.do(ana, &desk.ReplyWithFiles{Reply: desk.ReplyTicket{Ticket: n, Text: "Here."}, Files: both})
 }
 
-func TestPreviousLevelKeepsFileLimits(t *testing.T) {
-	s := newStoreAtLevel(t, desk.Floor)
-	reply := desk.ReplyTicket{Ticket: s.ingest("p@patron.test", "reference"), Text: "Here."}
-	files := []string{s.upload(ana, "one.pdf", desk.MaxFile), s.upload(ana, "two.pdf", 1)}
-
-	s.assertRefused(ana, draftUpload("scan.pdf", desk.MaxFile+1), desk.Invalid)
-	s.assertRefused(ana, &desk.ReplyWithFiles{Reply: reply, Files: files}, desk.Busy)
-}
-
 func TestSplitLinkedFiles(t *testing.T) {
 	files := []*desk.File{{Name: "a.pdf", Size: 7 << 20}, {Name: "b.pdf", Size: 6 << 20}, {Name: "c.png", Size: 4 << 20}}
 	for text, want := range map[string][]*desk.File{"Here.": files[1:], "Here: [picture: c.png]": files[:1]} {

@@ -35,7 +35,7 @@ func mayRemindOf(host, forward *Ticket) bool {
 // WatchedForwards lists the unanswered forwards of new and open tickets that staff have not been reminded
 // of. Each has its host's department. Nodes only.
 func (r Reader) WatchedForwards() (forwards []*Ticket) {
-	if !r.require(NodeOperations) || !featureSilentTeams.enabledAt(FeatureLevel(r.src)) {
+	if !r.require(NodeOperations) {
 		return nil
 	}
 

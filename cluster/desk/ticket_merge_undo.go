@@ -169,7 +169,7 @@ func (u mergeUndo) restore() {
 	}
 
 	// Waiting for the patron only postponed the wait for a team, and a closed ticket would never resume it.
-	if setPendingSince && u.ticket.LeftAs == TicketClosed && !u.ticket.Spam && u.has(featureExactUndo) {
+	if setPendingSince && u.ticket.LeftAs == TicketClosed && !u.ticket.Spam {
 		u.awaitSilentTeams(u.ticket)
 	}
 }

@@ -19,7 +19,7 @@ func (e *TicketEntry) mayBeFromRequester(t *Ticket) bool {
 // markLaterEmail sets NewSender on a participant's email if staff have accepted its sender as a new one, so
 // that it counts like their first.
 func (s *state) markLaterEmail(t *Ticket, e *TicketEntry) {
-	if !s.has(featureSecondAddressOmitsCc) || !t.tracksOmittedCc() || e.Auto || sameAddress(t.Email, e.Email) {
+	if !t.tracksOmittedCc() || e.Auto || sameAddress(t.Email, e.Email) {
 		return
 	}
 
@@ -104,7 +104,7 @@ func (s *state) withoutOmittedCc(t *Ticket, u *sendUndo, reply *TicketEntry, to 
 func (s *state) newSendersSince(t *Ticket, effect sendEffect, seq uint64) []*TicketEntry {
 	return slices.DeleteFunc(newestEntries(s.tx, t), func(e *TicketEntry) bool {
 		joined := effect.After.roleOf(e.Email) == addressAbsent
-		acceptedAgain := s.has(featureSecondAddressOmitsCc) && e.DeselectedSeq > seq
+		acceptedAgain := e.DeselectedSeq > seq
 		return !e.NewSender || !(joined || acceptedAgain)
 	})
 }

@@ -115,7 +115,7 @@ func (x *SetTicketRequester) acceptProposal(s *state, root *Ticket) (Result, err
 	s.recordAudience(root)
 	s.setRequester(t, t.Name, x.Email)
 	s.recordOldAddress(t, old)
-	if chat := get[Chat](s, chatKey(t.Chat)); chat != nil && s.has(featureRemoveEmail) {
+	if chat := get[Chat](s, chatKey(t.Chat)); chat != nil {
 		s.retireEmail(chat, old, t.Email)
 		put(s, chat)
 	}

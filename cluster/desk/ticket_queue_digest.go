@@ -80,9 +80,7 @@ func (s *state) recomposeDigest(m *MailOut) {
 				s.addToDigest(to, t, reason)
 			}
 		}
-		if s.has(featureNotifyOtherDepartment) {
-			s.recomposeElsewhere(m, t)
-		}
+		s.recomposeElsewhere(m, t)
 	}
 }
 

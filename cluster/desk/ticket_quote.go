@@ -129,11 +129,6 @@ func isQuotable(text string) bool { return text != "" && text != redactedMask &&
 func chatQuote(src ReadTx, t *Ticket, reply *TicketEntry) string {
 	texts := slices.DeleteFunc(patronChatTexts(src, t, reply), func(text string) bool { return !isQuotable(text) })
 
-	// Below this level, redacting a later message would leave it in the stored email.
-	if len(texts) > 1 && !featureQuoteWholeChat.enabledAt(loadMeta(src).Level) {
-		return ""
-	}
-
 	size := 0
 	for i, text := range slices.Backward(texts) {
 		size += len(text) + 1
@@ -241,7 +236,7 @@ func (e *TicketEntry) HasSenderOrRecipient(addr string) bool {
 // redactQuotes deletes the stored emails that may quote a patron's chat message, if a redaction changes it.
 func (s *state) redactQuotes(t *Ticket, message *ChatMessage, word mask.Phrase) {
 	for _, m := range find[ChatMessage](s, Range{Prefix: string(chatKey(t.Chat))}) {
-		if m.Number != 1 && (m.From != FromPatron || !s.has(featureQuoteWholeChat)) {
+		if m.Number != 1 && m.From != FromPatron {
 			continue
 		}
 

@@ -73,7 +73,7 @@ func (x *RedactTicket) redactWord(s *state) (Result, error) {
 
 	found := false
 	for _, t := range holders {
-		if first := get[TicketEntry](s, entryKey(t.Number, 1)); first != nil && len(s.findPhrase(word, first.FullText())) > 0 {
+		if first := get[TicketEntry](s, entryKey(t.Number, 1)); first != nil && len(word.Find(first.FullText())) > 0 {
 			s.discardOriginalsAfterSplit(t, first)
 		}
 		found = s.redactWordIn(t, word) || found

@@ -99,10 +99,6 @@ const (
 // recordSnoozeChanges runs after each command. It adds an entry for each snooze that the command has ended
 // early, so that its date is not lost, and for each that an undo has brought back.
 func (s *state) recordSnoozeChanges() {
-	if !s.has(featureSnoozeEntries) {
-		return
-	}
-
 	var undoes, undoesSnooze bool
 	switch s.env.Command.(type) {
 	case *UndoTicketChange:

@@ -65,7 +65,7 @@ func (x *SplitTicket) apply(s *state) (Result, error) {
 	s.updateState(root)
 	s.saveTicket(root, split, "")
 	result := s.addEntry(t, moved)
-	if moved.CardMasked && s.has(featureSplitKeepsCardMasked) { // addEntry has found no number left to mask
+	if moved.CardMasked { // addEntry has found no number left to mask
 		added := get[TicketEntry](s, entryKey(t.Number, result.Entry))
 		added.CardMasked = true
 		put(s, added)
@@ -91,6 +91,7 @@ func (s *state) newSplitTicket(e *TicketEntry, own, root *Ticket) *Ticket {
 		Department: root.Department,
 		With:       root.With,
 		Assignee:   root.Assignee,
+		KeptFor:    root.KeptFor,
 		Subject:    firstWords(e.Text),
 		Name:       e.Name,
 		Email:      e.Email,
@@ -101,9 +102,6 @@ func (s *state) newSplitTicket(e *TicketEntry, own, root *Ticket) *Ticket {
 		Acked:      true,
 		SplitFrom:  root.Number,
 		Origin:     own.Number,
-	}
-	if s.has(featureCoverWhenDue) {
-		t.KeptFor = root.KeptFor
 	}
 	if e.NewSubject || t.Subject == "" {
 		t.Subject = cmp.Or(e.Subject, own.Subject)

@@ -4,11 +4,6 @@ package desk
 
 import "slices"
 
-// unreadEntry returns the ticket's value in the byUnread index.
-func (t *Ticket) unreadEntry() key {
-	return key("").word(t.Assignee).word(t.Queue()).num(t.Number)
-}
-
 // TicketReadMarker records how many of a ticket's unread entries an account has seen.
 type TicketReadMarker struct {
 	Account string `departure:"history"`
@@ -53,37 +48,4 @@ func (t *Ticket) AwaitsStaff(who AccessSubject, departments []string) bool {
 		return t.Assignee == who.ID
 	}
 	return overlap(departments, who.Departments)
-}
-
-// UnreadTickets lists up to limit tickets that await the actor (see AwaitsStaff). A node gets the
-// unread tickets of the whole desk.
-func (r Reader) UnreadTickets(limit int) []*Ticket {
-	if r.who.Kind != StaffKind {
-		return scanAuthorized[Ticket](r, ReadAll, Range{Index: byUnread, Limit: limit})
-	}
-
-	out := r.unreadInRange(key("").word(r.who.ID), limit)
-	if len(r.who.Departments) == 0 {
-		return out
-	}
-
-	for _, d := range scan[Department](r.src, Range{}) {
-		if len(out) < limit && overlap(d.AnsweringDepartments(), r.who.Departments) {
-			out = append(out, r.unreadInRange(key("").word("").word(d.ID), limit-len(out))...)
-		}
-	}
-	return out
-}
-
-// unreadInRange reads a range of the unread tickets, without those that the actor has read.
-func (r Reader) unreadInRange(prefix key, limit int) (out []*Ticket) {
-	for t := range each[Ticket](r.src, Range{Index: byUnread, Prefix: string(prefix)}) {
-		if len(out) >= limit {
-			break
-		}
-		if t.UnreadFor(r.who.ID) > 0 && r.canReadTicket(t) {
-			out = append(out, t)
-		}
-	}
-	return out
 }

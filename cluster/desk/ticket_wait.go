@@ -159,7 +159,7 @@ func (s *state) updateWaits(t *Ticket, e *TicketEntry) {
 // keepsMissedChatListed reports whether e is a holding reply in a merge root that is on the missed list. It
 // ends no wait, so that the ticket stays open and listed, unless staff close the ticket with it.
 func (s *state) keepsMissedChatListed(root *Ticket, e *TicketEntry) bool {
-	return e.Holding && !e.closes && s.has(featureHoldingKeepsMissed) && root.UnansweredMissedChat()
+	return e.Holding && !e.closes && root.UnansweredMissedChat()
 }
 
 // endWaits ends the waits of the addresses that e answers, unless they have written again since e.

@@ -123,7 +123,7 @@ func (x *FireTimer) apply(s *state) (Result, error) {
 		return Result{}, nil
 	case TimerProfileReview:
 		return s.profileReviewDue(timer.Name), nil
-	case TimerTickets:
+	case TimerTickets: // only in the tail that Migrate applies
 		s.migrateTicketBatch()
 		return Result{}, nil
 	}

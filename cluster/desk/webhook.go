@@ -61,17 +61,6 @@ func DefaultWebhookTypes() []WebhookType {
 	}
 }
 
-// webhookTypesAt returns the WebhookTypes that exist at a feature level.
-func webhookTypesAt(level uint64) []WebhookType {
-	if featureHelpRequests.enabledAt(level) {
-		return WebhookTypes()
-	}
-	return DefaultWebhookTypes()
-}
-
-// WebhookTypes lists the types that a webhook can subscribe to at the desk's feature level.
-func (r Reader) WebhookTypes() []WebhookType { return webhookTypesAt(FeatureLevel(r.src)) }
-
 // Webhook is an external URL that is notified of events.
 type Webhook struct {
 	ID         string
@@ -246,7 +235,7 @@ const (
 
 func (w *Webhook) check(s *state) error {
 	kinds := []WebhookKind{WebhookJSON, WebhookTeams, WebhookSlack, WebhookNtfy, WebhookMatrix, WebhookGoogleChat}
-	unknownType := func(t WebhookType) bool { return !slices.Contains(webhookTypesAt(s.meta.Level), t) }
+	unknownType := func(t WebhookType) bool { return !slices.Contains(WebhookTypes(), t) }
 
 	switch {
 	case !validName(w.ID):

@@ -47,9 +47,3 @@ func TestRequestHelpReachesOnlyChosenWebhooks(t *testing.T) {
 	h.do(ana, &desk.ClaimChat{Chat: practice})
 	h.assertRefused(ana, &desk.RequestHelp{Chat: practice}, desk.NotFound)
 }
-
-func TestHelpRequestsWaitForLevel18(t *testing.T) {
-	s := newStoreAtLevel(t, 17)
-	s.assertRefused(byAdmin, helpWebhook("all", "", desk.HelpRequestedType), desk.Invalid)
-	must(t, s.Admin(helpWebhook("all", "", desk.DefaultWebhookTypes()...)))
-}

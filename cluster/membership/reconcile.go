@@ -141,8 +141,7 @@ func (m *Members) raiseLevel(l *consensus.Leadership, nodes []*desk.Node) {
 
 	current, err := consensus.Get(l.Context(), m.node, desk.FeatureLevel)
 	if err == nil && level > current {
-		result, ok := m.node.DoAsNode(l.Context(), &desk.RaiseLevel{Level: level})
-		if ok && result.Value != desk.ResultMore { // otherwise the next round repeats it
+		if _, ok := m.node.DoAsNode(l.Context(), &desk.RaiseLevel{Level: level}); ok {
 			m.log.Info("raising the feature level, which all nodes now support", "level", level)
 		}
 	}

@@ -22,19 +22,11 @@ func printErasedMailboxes(w io.Writer, mailboxes []adminapi.ErasedMailbox) {
 func formatErasedMailboxes(mailboxes []adminapi.ErasedMailbox) string {
 	var remarks []string
 	for _, m := range mailboxes {
-		var exceptions []string
-		if m.ExcludesSent {
-			exceptions = append(exceptions, "except Sent")
-		}
-		if m.Unmatched > 0 {
-			exceptions = append(exceptions, wording.UnmatchedEmails(m.Unmatched))
-		}
-
 		switch {
 		case m.State != desk.SweepDone:
 			remarks = append(remarks, m.Name+" "+string(m.State))
-		case len(exceptions) > 0:
-			remarks = append(remarks, fmt.Sprintf("%s done (%s)", m.Name, strings.Join(exceptions, "; ")))
+		case m.Unmatched > 0:
+			remarks = append(remarks, fmt.Sprintf("%s done (%s)", m.Name, wording.UnmatchedEmails(m.Unmatched)))
 		}
 	}
 

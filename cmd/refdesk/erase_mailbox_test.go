@@ -11,12 +11,10 @@ import (
 
 func TestErasureListSaysWhatStaysInAMailbox(t *testing.T) {
 	for want, m := range map[string]adminapi.ErasedMailbox{
-		"done":                   {State: desk.SweepDone},
-		"ask pending":            {State: desk.SweepPending, Unmatched: 1, ExcludesSent: true},
-		"ask done (except Sent)": {State: desk.SweepDone, ExcludesSent: true},
+		"done":        {State: desk.SweepDone},
+		"ask pending": {State: desk.SweepPending, Unmatched: 1},
 
-		"ask done (1 email matches no record and stays)":              {State: desk.SweepDone, Unmatched: 1},
-		"ask done (except Sent; 1 email matches no record and stays)": {State: desk.SweepDone, Unmatched: 1, ExcludesSent: true},
+		"ask done (1 email matches no record and stays)": {State: desk.SweepDone, Unmatched: 1},
 	} {
 		m.Name = "ask"
 		if got := formatErasedMailboxes([]adminapi.ErasedMailbox{m}); got != want {

@@ -69,21 +69,3 @@ func TestOfflineNoticeReportsMessagesWithheldForDanger(t *testing.T) {
 		sr.assertTalk("wait 100s", c.want)
 	}
 }
-
-func TestPreviousLevelPromisesOnlyWhatItDoes(t *testing.T) {
-	sr := newScriptRunnerAt(t, desk.Floor)
-	sr.assertTalk("Mia has mia@example.org; Mia asks reference: Renew?; sally: 1")
-	sr.s.mustDo(patronActor("Mia"), &desk.PostChatMessage{Chat: 1, ID: "more", Kind: desk.TextMessage, Text: "Help", Danger: true})
-
-	sr.assertTalk("sally@1: !email none", "only once all nodes are upgraded")
-	sr.assertTalk("Mia leaves 1", "Your reply will be emailed to mia@example.org.")
-
-	sr.assertTalk("sally@1: !ticket", "is now ticket 2")
-	quote, err := desk.Read(t.Context(), sr.s, desk.StaffActor("sally", ""), func(r desk.Reader) (*desk.Quote, error) {
-		ticket, err := r.Ticket(2)
-		return r.ProposeQuote(ticket, []string{"mia@example.org"}), err
-	})
-	if quote != nil || err != nil {
-		t.Errorf("got %+v, %v, want no quote of a chat with several messages", quote, err)
-	}
-}

@@ -7,8 +7,6 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	"refdesk/cluster/desk"
-
 	"refdesk/gateway/stafftext"
 )
 
@@ -57,14 +55,12 @@ func TestHelpInTicketNamesItsCommands(t *testing.T) {
 		"!reply", "!send", "!undo –", "!undo draft", "!note", "!forward", "https://staff.desk.example/tickets/2\n")
 }
 
-func TestHelpOffersRemovingEmailOnlyIfSupported(t *testing.T) {
-	for level, want := range map[uint64]bool{desk.Floor: false, desk.Level: true} {
-		for _, line := range []string{"sally@1: !help email", "sally@t2: !help patrons", "sally: !help all"} {
-			sr := newScriptRunnerAt(t, level)
-			sr.assertTalk(openChatAndTicket+line, "sets the patron's email address")
-			if got := sr.last.Text; strings.Contains(got, "if you type none") != want {
-				t.Errorf("level %d, %s: got %q, want the removal offered: %t", level, line, got, want)
-			}
+func TestHelpOffersRemovingEmail(t *testing.T) {
+	for _, line := range []string{"sally@1: !help email", "sally@t2: !help patrons", "sally: !help all"} {
+		sr := newScriptRunner(t)
+		sr.assertTalk(openChatAndTicket+line, "sets the patron's email address")
+		if got := sr.last.Text; !strings.Contains(got, "if you type none") {
+			t.Errorf("%s: got %q, want the removal offered", line, got)
 		}
 	}
 }

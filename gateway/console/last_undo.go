@@ -40,7 +40,6 @@ type lastAction struct {
 type reversal struct {
 	sent   sentMessage                       // a message or note to remove
 	change ticketops.Change                  // a change to tickets
-	seq    uint64                            // of the change
 	run    func(cc *commandContext) Response // undoes anything else
 	step   NextStep                          // the full command that does the same as run
 }

@@ -87,17 +87,14 @@ func (s *snapshot) inHelp(cmd *command) bool {
 
 // asOffered returns cmd as help describes it to the sender.
 func (s *snapshot) asOffered(cmd *command) *command {
-	limited := *cmd
-	switch {
-	case cmd.name == "ticket" && !s.canInOwnDepartment(desk.OpenTickets):
-		limited.args = "[EMAIL] [SUBJECT]"
-		limited.longHelp = "For example, !ticket renewing from abroad. The patron is asked for an email address if they " +
-			"haven't given one. Your colleagues in the chat's department answer the ticket."
-	case cmd.name == "email" && !s.canRemoveEmail:
-		limited.help = "sets the patron's email address"
-	default:
+	if cmd.name != "ticket" || s.canInOwnDepartment(desk.OpenTickets) {
 		return cmd
 	}
+
+	limited := *cmd
+	limited.args = "[EMAIL] [SUBJECT]"
+	limited.longHelp = "For example, !ticket renewing from abroad. The patron is asked for an email address if they " +
+		"haven't given one. Your colleagues in the chat's department answer the ticket."
 	return &limited
 }
 

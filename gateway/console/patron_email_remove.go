@@ -14,9 +14,6 @@ import (
 // removeEmail removes the patron's email address from a chat or a ticket.
 func (cc *commandContext) removeEmail(inv invocation) Response {
 	const failure = "Not removed"
-	if !get(cc, desk.Reader.CanRemoveEmail) {
-		return cc.refusef(failure, "%s.", wording.EmailNotRemovable)
-	}
 
 	if inv.ticket != 0 {
 		return cc.removeTicketEmail(inv, failure)

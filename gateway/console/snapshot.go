@@ -30,8 +30,7 @@ type snapshot struct {
 	depts     map[string]*desk.Department
 	deptViews []desk.DepartmentView
 
-	permissions    map[uint64]permission // by chat number, for chat and chats
-	canRemoveEmail bool                  // see desk.Reader.CanRemoveEmail
+	permissions map[uint64]permission // by chat number, for chat and chats
 
 	tenantScopes map[string]desk.TenantScope // by department ID, for the sender's chats and the current ticket
 
@@ -135,7 +134,6 @@ func (s *snapshot) readPlace(r desk.Reader) error {
 
 	s.role = p.Role
 	s.ownDepts = p.Departments
-	s.canRemoveEmail = r.CanRemoveEmail()
 	s.permissions = map[uint64]permission{}
 
 	switch {

@@ -226,12 +226,6 @@ func createTicket(cc *commandContext, inv invocation) Response {
 	}
 
 	x.RemoveEmail = inv.noEmail && inv.chat != 0 && x.Email == ""
-	if x.RemoveEmail && !get(cc, desk.Reader.CanRemoveEmail) {
-		refused := cc.refusef(notCreated, "%s.", wording.EmailNotRemovable)
-		refused.Unsent = inv.answer
-		refused.Field = varAddress
-		return refused
-	}
 
 	doubts := get(cc, func(r desk.Reader) audience.ConfirmationReasons {
 		return MissingFromReply(r, inv.chat, inv.answer, nil)

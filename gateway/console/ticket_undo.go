@@ -64,14 +64,13 @@ func (cc *commandContext) undoLastInTicket(inv invocation, ticket *desk.Ticket) 
 func (cc *commandContext) rememberChange(result ticketops.Result) {
 	if len(result.Change.Tickets()) > 0 && !result.Reply.Replayed {
 		cc.reversal.change = result.Change.Including(cc.reversal.change)
-		cc.reversal.seq = result.Reply.Seq
 	}
 }
 
 // undoTicketChange reverses an edit as the Undo button of the ticket's page does, and shows the result.
 func (cc *commandContext) undoTicketChange(last lastAction) Response {
 	inv := invocation{cmd: cc.grammar.byName["undo"], ticket: last.ticket}
-	result, err := cc.ticketOps().Undo(cc.ctx, last.change, last.seq)
+	result, err := cc.ticketOps().Undo(cc.ctx, last.change)
 	a := cc.outcomeOrFail(inv, desk.Result{}, err, notUndone)
 
 	cc.waitApplied(cc.lastResult)

@@ -12,9 +12,6 @@ func ErasedMailbox(m desk.ErasedMailbox) string {
 			"Such emails may have been filed by a person, changed by the server, or lost in a restore. " +
 			"Search Refdesk/Done, Refdesk/Too large and Sent for the patron."
 	}
-	if m.ExcludesSent {
-		text += " Nothing is deleted from Sent until the desk's upgrade is complete."
-	}
 	return text
 }
 

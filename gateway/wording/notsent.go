@@ -76,8 +76,5 @@ func RequesterRemovedInChat(chat uint64) string {
 // MessageWithheld describes a chat for which desk.Reader.HasWithheldMessage holds.
 const MessageWithheld = "A chat message that the patron has not seen was not emailed, because they may be in danger."
 
-// EmailNotRemovable explains why desk.Reader.CanRemoveEmail is false.
-const EmailNotRemovable = "an email address can be removed only once all nodes are upgraded. Until then, replace it"
-
 // MailCancelled describes desk.ResultMailCancelled.
 const MailCancelled = "A reply to the old address was cancelled. Resend it on the ticket’s page if it is for this patron."

@@ -5,6 +5,7 @@ package desktest
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -194,10 +195,7 @@ func (s *scenario) printQuery(t *testing.T, out *strings.Builder, what string) {
 			printf("%s until %s", state, formatTime(until))
 			return err
 		case "unread":
-			for _, k := range r.UnreadTickets(100) {
-				printf("%d", k.Number)
-			}
-			return nil
+			return printUnreadTickets(r, who, printf)
 		case "at": // the chat in each of the account's chat slots
 			x := r.ChatSlots()
 			for n := uint64(1); n <= desk.ChatSlotCount; n++ {
@@ -262,4 +260,30 @@ func formatTime(t desk.Time) string {
 		return "-"
 	}
 	return t.Std().Format("15:04:05")
+}
+
+// printUnreadTickets prints the numbers of the tickets that await a staff member, except snoozed ones and spam.
+func printUnreadTickets(r desk.Reader, staff desk.Actor, printf func(string, ...any)) error {
+	member, err := r.StaffMember(staff.ID)
+	if err != nil {
+		return err
+	}
+	who := desk.AccessSubject{Actor: staff, Role: member.Role, Departments: member.Departments}
+
+	var numbers []uint64
+	for _, t := range r.Tickets(desk.TicketFilter{}) {
+		queue, err := r.Department(t.Queue())
+		if err != nil {
+			return err
+		}
+		if t.List() == t.State && t.AwaitsStaff(who, queue.AnsweringDepartments()) {
+			numbers = append(numbers, t.Number)
+		}
+	}
+
+	slices.Sort(numbers)
+	for _, n := range numbers {
+		printf("%d", n)
+	}
+	return nil
 }

@@ -10,7 +10,7 @@ import (
 )
 
 // nextRelease is the version of a build without a release tag.
-const nextRelease = "0.17.0-dev"
+const nextRelease = "0.18.0-dev"
 
 // Version is the release of this binary, or the next release plus the commit it was built from.
 var Version = versionOf(debug.ReadBuildInfo())

@@ -5,7 +5,7 @@
 # upgrades would stop all nodes of a desk at once. Debian says "configure" and the version before, Red Hat how many versions there are.
 # INSTALLED is where `make install` has put the files.
 set -e
-floor=17 # desk.Floor: a desk below this feature level is converted
+floor=18 # desk.Floor: a desk below this feature level is converted
 
 # restart_advice asks the running node for the desk's feature level, and prints how to finish the upgrade.
 restart_advice() {

@@ -9,7 +9,7 @@
 # Nothing is deleted: the old unit and program get ".before" after their names. The old paths still lead to the desk and to refdesk.
 set -eu
 home=/var/lib/refdesk
-floor=17 # desk.Floor: a desk below this feature level is converted
+floor=18 # desk.Floor: a desk below this feature level is converted
 me=$(readlink -f "$0") prefix=${me%/lib/refdesk/move}
 
 run() { echo "  $*" && "$@"; }

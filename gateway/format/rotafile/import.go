@@ -39,7 +39,6 @@ type ImportOptions struct {
 	Review    bool                // the user sees the mapping before importing
 	Current   []desk.Shift        // the stored rota, which the file replaces from its first date on
 	Special   []rota.SpecialHours // the department's holidays
-	KeepEnded bool                // recently ended shifts stay as archived ones; see desk.Reader.CanArchiveShifts
 }
 
 // Import parses an iCalendar file (RFC 5545) or a table (see canonicalColumns) into a department's

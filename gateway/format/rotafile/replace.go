@@ -81,7 +81,7 @@ func (imp *importer) replace(d desk.Department, staff []*desk.Staff, o ImportOpt
 		}
 
 		past, archives := partBefore(shift, endedBefore)
-		archives = archives && o.KeepEnded && !staysBefore && past.Last+rota.FeedDaysBefore >= imp.today
+		archives = archives && !staysBefore && past.Last+rota.FeedDaysBefore >= imp.today
 		if archives {
 			past.Archived = true
 			ended = append(ended, past)

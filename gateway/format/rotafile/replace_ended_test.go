@@ -30,7 +30,7 @@ func TestImportKeepsRecentlyEndedShifts(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			stored := importOver(t, ImportOptions{}, thursday.AddDate(0, -1, 0), tc.stored).Shifts
-			in := importOver(t, ImportOptions{Current: stored, KeepEnded: true}, thursday, tc.file)
+			in := importOver(t, ImportOptions{Current: stored}, thursday, tc.file)
 			if _, removed := in.Changes(); summarize(in.Kept) != tc.kept || len(removed) != tc.removed {
 				t.Errorf("kept %q and removed %q, want %q and %d", summarize(in.Kept), removed, tc.kept, tc.removed)
 			}
@@ -43,7 +43,7 @@ func TestImportKeepsRecentlyEndedShifts(t *testing.T) {
 				t.Errorf("got %v and the doubts %q, want %v and %q", got, formatDoubts(in), want, formatDoubts(deleted))
 			}
 
-			again := importOver(t, ImportOptions{Current: in.Rota(), KeepEnded: true}, thursday, tc.file)
+			again := importOver(t, ImportOptions{Current: in.Rota()}, thursday, tc.file)
 			if !reflect.DeepEqual(again.Rota(), in.Rota()) {
 				t.Errorf("repeating the file: got %q, want %q", summarize(again.Rota()), summarize(in.Rota()))
 			}
@@ -64,7 +64,7 @@ func TestEndedShiftsGiveWayToTheFile(t *testing.T) {
 			fmt.Fprintf(&file, "zoe,%s ", rota.FormatISODate(today+i))
 		}
 
-		in := importOver(t, ImportOptions{Current: stored, KeepEnded: true}, thursday, file.String())
+		in := importOver(t, ImportOptions{Current: stored}, thursday, file.String())
 		if len(in.Shifts) != rows || len(in.Kept) != wantKept || (len(in.Remarks) > 0) != (wantKept < len(stored)) {
 			t.Errorf("%d rows: got %d shifts, %d kept and %v, want %d kept", rows, len(in.Shifts), len(in.Kept), in.Remarks, wantKept)
 		}

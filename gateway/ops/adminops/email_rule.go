@@ -29,16 +29,10 @@ var emailRuleMessages = errorMessages{
 // SetEmailRule replaces the email rule of d that has the same number, or adds one if that is 0. position
 // counts from 1, and any other value puts the rule last.
 func (m Manager) SetEmailRule(ctx context.Context, d desk.Department, rule desk.EmailRule, position int) error {
-	supported, err := desk.Get(ctx, m.Store, m.Actor, desk.Reader.CanSetEmailRules)
-	if err != nil {
-		return err
-	}
-	if !supported {
-		return invalid(desk.FieldEmailRules, "Email rules are available once every node has been upgraded.")
-	}
-
 	rule.Sender = normalizeSender(rule.Sender)
 	rule.Phrase = wording.OneLine(strings.Trim(rule.Phrase, ` "“”`)) // quotation marks would have to match too
+
+	var err error
 	rule.Tag, err = m.listedTag(ctx, cmp.Or(rule.Department, d.ID), wording.OneLine(rule.Tag))
 	if err != nil {
 		return err

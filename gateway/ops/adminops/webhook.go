@@ -55,13 +55,8 @@ func (m Manager) AddWebhook(ctx context.Context, service Webhooks, x desk.NewWeb
 			Text:  "A webhook with this name already exists. Choose another name.",
 		}
 	case err != nil:
-		available, readErr := desk.Get(ctx, m.Store, m.Actor, desk.Reader.WebhookTypes)
-		if readErr != nil {
-			return "", "", readErr
-		}
-
 		var events []string
-		for _, t := range available {
+		for _, t := range desk.WebhookTypes() {
 			events = append(events, string(t))
 		}
 		err = errorMessages{

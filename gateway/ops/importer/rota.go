@@ -41,7 +41,6 @@ func planRota(ctx context.Context, d *Importer, f *File) (*Plan, error) {
 			Review:    f.Review,
 			Current:   stored.Shifts,
 			Special:   rota.SpecialHoursOf(r, department.ID),
-			KeepEnded: r.CanArchiveShifts(),
 		})
 		p.Report = p.Rota.Report
 		if err != nil {

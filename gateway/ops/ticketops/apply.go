@@ -129,9 +129,9 @@ func (o Ops) commitEdit(ctx context.Context, step string, e Edit, before *desk.T
 	}
 
 	if after != nil && res.Seq != 0 && e.canUndo(c) {
-		item := changedTicket{number: before.Number, before: valuesOf(before), after: Fingerprint(after)}
-		if after.IsLastChange(res.Seq) {
-			item = changedTicket{number: before.Number, seq: res.Seq}
+		item := changedTicket{number: before.Number, seq: res.Seq}
+		if !e.action.isRecorded() {
+			item = changedTicket{number: before.Number, after: Fingerprint(after)}
 		}
 		result.Change = Change{Action: e.action, tag: e.tag, items: []changedTicket{item}}
 	}

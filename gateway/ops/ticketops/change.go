@@ -42,41 +42,12 @@ type Change struct {
 
 type changedTicket struct {
 	number uint64
-	seq    uint64 // see desk.UndoTicketChange; if it is set, the other fields are not
-	before values
-	after  string // Fingerprint after the change
+	seq    uint64 // see desk.UndoTicketChange; only if the action isRecorded
+	after  string // otherwise, the Fingerprint after the change
 }
 
-// values are the properties of a ticket that an undo can restore. A token holds only those that its
-// action affects.
-type values struct {
-	assignee   string
-	unassigned bool
-	keptFor    string // see desk.Ticket.KeptFor
-	department string
-	status     desk.TicketState
-	snooze     desk.Time
-	spam       bool
-	check      bool // see desk.Ticket.AsksIfAnswered
-}
-
-func valuesOf(t *desk.Ticket) values {
-	return values{
-		assignee:   t.Assignee,
-		unassigned: t.Assignee == "",
-		keptFor:    t.KeptFor,
-		department: t.Queue(),
-		status:     t.State,
-		snooze:     t.SnoozedUntil,
-		spam:       t.Spam,
-		check:      t.AsksIfAnswered(),
-	}
-}
-
-// resting reports whether the status keeps the ticket off the open list.
-func (v values) resting() bool {
-	return v.status == desk.TicketPending || v.status == desk.TicketClosed
-}
+// isRecorded reports whether the desk records the action in desk.Ticket.LastChange.
+func (a Action) isRecorded() bool { return a != Merged && a != Tagged && a != Untagged }
 
 // Fingerprint returns a short checksum of a ticket's assignee, owner, department, status and snooze.
 func Fingerprint(t *desk.Ticket) string {
@@ -116,18 +87,15 @@ func (c Change) Including(earlier Change) Change {
 }
 
 // String returns the undo token. An item is NUMBER@SEQ if the desk has recorded the change, and otherwise
-// NUMBER~FINGERPRINT.VALUES. Examples:
+// NUMBER~FINGERPRINT. Examples:
 //
 //   - "closed:57@812,58@815"
-//   - "closed:57~1x9k2a.open/0,58~9fj3b.new/spam"
-//   - "assigned:57~1x9k2a.ana/reference,58~9fj3b./reference/pending/0"
-//   - "assigned:57~1x9k2a.ana/reference/~ben/ana", where ana was covering for ben
-//   - "tagged:57~1x9k2a.new/0:renewals"
-//   - "snoozed:57~1x9k2a.open/1798437600000,58~9fj3b.new/0/unassigned"
+//   - "merged:57~1x9k2a"
+//   - "tagged:57~1x9k2a:renewals"
 func (c Change) String() string {
 	items := make([]string, len(c.items))
 	for i, item := range c.items {
-		items[i] = fmt.Sprintf("%d~%s.%s", item.number, item.after, c.encodeValues(item.before))
+		items[i] = fmt.Sprintf("%d~%s", item.number, item.after)
 		if item.seq != 0 {
 			items[i] = fmt.Sprintf("%d@%d", item.number, item.seq)
 		}
@@ -138,62 +106,6 @@ func (c Change) String() string {
 		token += ":" + c.tag
 	}
 	return token
-}
-
-// coverPrefix separates an out-of-office owner and the assignee from the other values.
-const coverPrefix = "/~"
-
-func (c Change) encodeValues(v values) string {
-	text := c.encodeListing(v)
-	if v.keptFor != "" && c.mayEndCover() {
-		text += coverPrefix + v.keptFor + "/" + v.assignee
-	}
-	return text
-}
-
-// mayEndCover reports whether the action can change Ticket.KeptFor, the absent owner whom a deputy covers for.
-func (c Change) mayEndCover() bool {
-	return c.Action == Assigned || c.Action == Closed || c.Action == StatusChanged
-}
-
-func (c Change) encodeListing(v values) string {
-	status := fmt.Sprintf("%s/%d", v.status, v.snooze)
-	if v.spam {
-		status = string(v.status) + "/spam"
-	}
-	if v.check {
-		status = string(v.status) + "/check"
-	}
-
-	switch {
-	case c.Action == Assigned && (v.resting() || v.snooze != 0 || v.spam):
-		return v.assignee + "/" + v.department + "/" + status
-	case c.Action == Assigned:
-		return v.assignee + "/" + v.department
-	case c.Action == Snoozed && v.unassigned:
-		return status + "/unassigned"
-	}
-	return status
-}
-
-func (c Change) decodeValues(text string) (v values) {
-	text, cover, _ := strings.Cut(text, coverPrefix)
-	v.keptFor, v.assignee, _ = strings.Cut(cover, "/")
-
-	if c.Action == Assigned {
-		v.assignee, text, _ = strings.Cut(text, "/")
-		v.department, text, _ = strings.Cut(text, "/")
-	}
-
-	text, v.unassigned = strings.CutSuffix(text, "/unassigned")
-	status, detail, _ := strings.Cut(text, "/")
-	snooze, _ := strconv.ParseInt(detail, 10, 64) // 0 if there is none
-
-	v.status = desk.TicketState(status)
-	v.snooze = desk.Time(snooze)
-	v.spam = detail == "spam"
-	v.check = detail == "check"
-	return v
 }
 
 // maxItemBytes is the room for one ticket in a token.
@@ -218,29 +130,17 @@ func ParseChange(token string) Change {
 }
 
 func (c Change) parseItem(text string) (item changedTicket, ok bool) {
-	head, previous, hasValues := strings.Cut(text, ".")
+	head, _, hasValues := strings.Cut(text, ".") // 0.17.0 appends the ticket's former values to a fingerprint
 	head, item.after, _ = strings.Cut(head, "~")
-	digits, seq, isRecorded := strings.Cut(head, "@")
+	digits, seq, hasSeq := strings.Cut(head, "@")
 	item.number, _ = strconv.ParseUint(digits, 10, 64)
 	if item.number == 0 || item.number >= 1<<53 {
 		return item, false
 	}
 
-	if isRecorded {
+	if hasSeq {
 		item.seq, _ = strconv.ParseUint(seq, 10, 64)
 		return item, item.seq != 0 && !hasValues
 	}
-	item.before = c.decodeValues(previous)
-	return item, c.canRestore(item.before.status)
-}
-
-// canRestore reports whether a ticket can have had the status before the action.
-func (c Change) canRestore(status desk.TicketState) bool {
-	switch status {
-	case desk.TicketNew, desk.TicketOpen, desk.TicketPending:
-		return true
-	case desk.TicketClosed:
-		return c.Action != Closed
-	}
-	return c.Action != Closed && c.Action != StatusChanged
+	return item, !c.Action.isRecorded()
 }

@@ -12,18 +12,18 @@ func TestParseChangeSkipsInvalidItems(t *testing.T) {
 		typed string
 		want  int
 	}{
-		"closed":                     {"closed:57.open,58.new", 2},
-		"assigned":                   {"assigned:57.ana,58.", 2},
-		"tagged":                     {"tagged:57.:opening hours: summer", 1},
-		"tagged with nothing":        {"tagged:57.", 0},
-		"recorded":                   {"closed:57@812,58@0,59@x,@3,60@815", 2},
-		"nothing":                    {"", 0},
-		"something else":             {"erased:57.", 0},
-		"it was closed before":       {"closed:57.closed", 0},
-		"no number":                  {"closed:x.open,0.open,-1.open,57.open", 1},
-		"a state that no ticket has": {"closed:57.<b>", 0},
-		"too many":                   {"closed:" + strings.Repeat("57.open,", 300), MaxBulk},
-		"far too long":               {"closed:" + strings.Repeat("57.open,", 3000), 0},
+		"closed":              {"closed:57@812,58@815", 2},
+		"merged":              {"merged:57~1x9k2a,58~9fj3b", 2},
+		"merged by 0.17.0":    {"merged:57~1x9k2a.open/0,58~9fj3b.new/spam", 2},
+		"tagged":              {"tagged:57.:opening hours: summer", 1},
+		"tagged with nothing": {"tagged:57.", 0},
+		"recorded":            {"closed:57@812,58@0,59@x,@3,60@815", 2},
+		"not recorded":        {"closed:57~1x9k2a.open,58", 0},
+		"nothing":             {"", 0},
+		"something else":      {"erased:57@812", 0},
+		"no number":           {"closed:x@1,0@1,-1@1,57@1", 1},
+		"too many":            {"closed:" + strings.Repeat("57@8120,", 300), MaxBulk},
+		"far too long":        {"closed:" + strings.Repeat("57@8120,", 3000), 0},
 	} {
 		got := ParseChange(c.typed)
 		if len(got.items) != c.want {
@@ -37,12 +37,9 @@ func TestParseChangeSkipsInvalidItems(t *testing.T) {
 
 // FuzzParseChange checks that parsing a token loses nothing that String writes.
 func FuzzParseChange(f *testing.F) {
-	f.Add("closed:57~1x9k2a.open/0,58~9fj3b.new/spam")
-	f.Add("assigned:57~1x9k2a.ana.lee/reference,58./reference/pending/1798437600000")
-	f.Add("tagged:57~1x9k2a.new/0:hours: summer, winter")
-	f.Add("assigned:57~1x9k2a.ana/reference/~ben/ana,58./reference/pending/check/~ben/")
 	f.Add("closed:57@812,58@815")
-	f.Add("snoozed:58~9fj3b.new/0/unassigned")
+	f.Add("merged:57~1x9k2a,58~9fj3b.new/spam")
+	f.Add("tagged:57~1x9k2a.new/0:hours: summer, winter")
 	f.Fuzz(func(t *testing.T, token string) {
 		want := ParseChange(token).String()
 		if got := ParseChange(want).String(); got != want && len(want) <= maxItemBytes*MaxBulk {

@@ -79,12 +79,12 @@ func (p DraftPart) NoteText() string {
 
 // draftNotes returns the notes that pass on a part of a draft in t. The first has its files. A reply to the
 // patron gets a note to itself, so that colleagues can use it as it is.
-func draftNotes(rd desk.Reader, t *desk.Ticket, d *desk.Draft, p DraftPart) []desk.AddNote {
+func draftNotes(t *desk.Ticket, d *desk.Draft, p DraftPart) []desk.AddNote {
 	if t.Parent != 0 { // a forward has no notes, and its replies are not for the patron
 		p.Kind = DraftForward
 		return []desk.AddNote{{Ticket: t.Parent, Text: p.NoteText()}}
 	}
-	if p.Kind != DraftReply || strings.TrimSpace(d.Text()) == "" || !rd.CanMarkDraftReply() {
+	if p.Kind != DraftReply || strings.TrimSpace(d.Text()) == "" {
 		return []desk.AddNote{{Ticket: t.Number, Text: p.NoteText()}}
 	}
 
@@ -100,7 +100,7 @@ const maxSharedDraftAge = 50
 
 // IsDraftShared reports whether ShareDraft has recently added a part of a draft in t, as it is now.
 func IsDraftShared(rd desk.Reader, t *desk.Ticket, d *desk.Draft, p DraftPart) bool {
-	note := draftNotes(rd, t, d, p)[0]
+	note := draftNotes(t, d, p)[0]
 	host, err := rd.Ticket(note.Ticket)
 	if err != nil {
 		return false
@@ -137,7 +137,7 @@ func (o Ops) ShareDraft(ctx context.Context, number uint64, kind DraftKind) erro
 			for _, f := range part.Files {
 				files = append(files, f.ID)
 			}
-			return draftNotes(rd, t, d, part), nil
+			return draftNotes(t, d, part), nil
 		}
 		return nil, &desk.Error{Code: desk.Conflict, Field: desk.FieldDraft}
 	})

@@ -96,8 +96,13 @@ func TagFromText(text string) Edit {
 
 // canUndo reports whether an undo token can reverse c, a command of the edit.
 func (e Edit) canUndo(c desk.Command) bool {
-	tagging, ok := c.(*desk.TagTicket)
-	return e.action != "" && (!ok || len(tagging.Tags) <= 1)
+	switch c := c.(type) {
+	case *desk.TagTicket:
+		return e.action != "" && len(c.Tags) <= 1
+	case *desk.AssignTicket:
+		return !c.Move // it takes another move to bring the ticket back
+	}
+	return e.action != ""
 }
 
 // spellTags gives tags the letter case that they have in known, or else at their first occurrence.

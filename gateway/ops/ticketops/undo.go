@@ -12,19 +12,18 @@ import (
 // Undo reverses a change. It refuses each ticket whose assignee, department, status or snooze has
 // changed again since. Tags are independent of those values, and are always restored.
 //
-// A ticket whose patron has written since is not taken off the open list. seen, the event seq at which
-// the actor was offered the undo, is only for legacyUndo.
-func (o Ops) Undo(ctx context.Context, c Change, seen uint64) (BulkResult, error) {
+// A ticket whose patron has written since is not taken off the open list.
+func (o Ops) Undo(ctx context.Context, c Change) (BulkResult, error) {
 	var result BulkResult
 	for _, item := range c.items {
-		if err := result.add(item.number, o.undoTicket(ctx, c, item, seen)); err != nil {
+		if err := result.add(item.number, o.undoTicket(ctx, c, item)); err != nil {
 			return result, err
 		}
 	}
 	return result, nil
 }
 
-func (o Ops) undoTicket(ctx context.Context, c Change, item changedTicket, seen uint64) error {
+func (o Ops) undoTicket(ctx context.Context, c Change, item changedTicket) error {
 	t, err := o.find(ctx, item.number)
 	switch {
 	case err != nil:
@@ -35,8 +34,6 @@ func (o Ops) undoTicket(ctx context.Context, c Change, item changedTicket, seen 
 		return o.undoTag(ctx, c, item.number)
 	case c.Action == Merged:
 		return o.undoMerge(ctx, item, t)
-	case item.seq == 0:
-		return o.legacyUndo(ctx, c, item, t, seen)
 	}
 
 	_, err = o.Commit(ctx, fmt.Sprintf("%d-0", item.number), &desk.UndoTicketChange{Ticket: item.number, Seq: item.seq})

@@ -203,9 +203,7 @@ func (w *world) stored() map[uint64]desk.Ticket {
 }
 
 func (w *world) undo(o Ops, c Change) BulkResult {
-	var seen uint64
-	w.read(func(rd desk.Reader) { seen = rd.Cursor().Seq })
-	result, err := o.Undo(w.t.Context(), c, seen)
+	result, err := o.Undo(w.t.Context(), c)
 	if err != nil {
 		w.t.Fatal(err)
 	}

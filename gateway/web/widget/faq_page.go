@@ -156,12 +156,7 @@ func (s *Service) votePage(w http.ResponseWriter, r *http.Request) error {
 
 // changeVote replaces the opposite vote that came from the same form. A form's vote can be changed once.
 func (s *Service) changeVote(ctx context.Context, slug, id string, up bool) error {
-	possible, err := desk.Get(ctx, s.store, desk.Actor{}, desk.Reader.CanChangeVotes)
-	if !possible {
-		return err
-	}
-
 	key := desk.IdempotencyKey{Kind: keyVote, Principal: slug, ID: id + " changed"}
-	_, err = s.commit(ctx, desk.Actor{}, key, &desk.VoteFAQ{Slug: slug, Up: up, Changed: true})
+	_, err := s.commit(ctx, desk.Actor{}, key, &desk.VoteFAQ{Slug: slug, Up: up, Changed: true})
 	return err
 }

@@ -398,18 +398,16 @@ func TestVoteWithoutScript(t *testing.T) {
 }
 
 func TestVoteFromTheSameFormCountsOnce(t *testing.T) {
-	for level, want := range map[uint64][2]uint64{desk.Floor: {1, 0}, desk.Level: {0, 1}} {
-		h := newTestDesk(t, options{level: level})
-		h.publish(sampleFAQs()...)
-		form := hiddenFields(t, h.call(get, "/faq/maps", "", nil).body)
-		for _, up := range []string{"1", "0", "0"} {
-			form.Set("up", up)
-			assertStatus(t, "vote", h.call(post, "/faq/maps", "", form.Encode(), asForm), http.StatusOK)
-		}
+	h := newTestDesk(t, options{})
+	h.publish(sampleFAQs()...)
+	form := hiddenFields(t, h.call(get, "/faq/maps", "", nil).body)
+	for _, up := range []string{"1", "0", "0"} {
+		form.Set("up", up)
+		assertStatus(t, "vote", h.call(post, "/faq/maps", "", form.Encode(), asForm), http.StatusOK)
+	}
 
-		if q := h.faq("maps"); [2]uint64{q.Up, q.Down} != want {
-			t.Errorf("level %d: got %d up and %d down, want %v", level, q.Up, q.Down, want)
-		}
+	if q := h.faq("maps"); q.Up != 0 || q.Down != 1 {
+		t.Errorf("got %d up and %d down, want 0 and 1", q.Up, q.Down)
 	}
 }
 

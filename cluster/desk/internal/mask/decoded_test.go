@@ -97,7 +97,7 @@ func FuzzDecoded(f *testing.F) {
 }
 
 func TestPhraseIsFoundAcrossItalics(t *testing.T) {
-	p := Phrase{Text: "red fox, den", WholeWords: true, InItalics: true}
+	p := Phrase{Text: "red fox, den", WholeWords: true}
 	assertMasks(t, func(text string) string { return RedactMatches(text, p.Find(text)) }, Redacted, "«red _fox_, den», r_ed fox, den")
 }
 
@@ -108,7 +108,7 @@ func TestPhraseIsFoundInEncodedLinks(t *testing.T) {
 		"«a+b» x.test/?p=«a+b»&q=«a%2Bb»":                                              "a+b",
 		"x.test/«K%C3%B6ln»/%ff":                                                       "Köln",
 	} {
-		p := Phrase{Text: phrase, WholeWords: true, InLinks: true}
+		p := Phrase{Text: phrase, WholeWords: true}
 		assertMasks(t, func(text string) string { return RedactMatches(text, p.Find(text)) }, Redacted, marked)
 	}
 }

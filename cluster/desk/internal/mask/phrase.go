@@ -12,13 +12,12 @@ import (
 )
 
 // Phrase is a text that staff redact. It matches in any letter case, and however it was spaced, wrapped
-// or quoted. It never matches a part of a placeholder.
+// or quoted. It also matches across the underscores of italics at the edges of its words, where it is
+// percent-encoded, and where a URL has a plus for its spaces. It never matches a part of a placeholder.
 type Phrase struct {
 	Text       string
 	WholeWords bool // skip the matches inside longer words
 	Shortened  bool // the searched text may have been cut off with "…", as subjects are
-	InLinks    bool // also match it where it is percent-encoded, or where a URL has a plus for its spaces
-	InItalics  bool // also match it across the underscores at the edges of its words
 }
 
 // Match is an occurrence of a Phrase, as a range of bytes.
@@ -33,7 +32,7 @@ const minBrokenLen = 8
 
 // Find returns the matches in a text, in order. They do not overlap.
 func (p Phrase) Find(text string) []Match {
-	if !p.InLinks || !strings.ContainsAny(text, "%+") {
+	if !strings.ContainsAny(text, "%+") {
 		return p.findLiteral(text)
 	}
 
@@ -91,7 +90,7 @@ func (p Phrase) matchAt(text string, from int, want string) (m Match, ok bool) {
 	broken := false
 	for i, r := range want {
 		withinWord := isWordRune(r) && isWordRune(lastRune(want[:i]))
-		n, wrapped := matchRune(text[at:], r, firstRune(want[i+utf8.RuneLen(r):]), p.InItalics && !withinWord)
+		n, wrapped := matchRune(text[at:], r, firstRune(want[i+utf8.RuneLen(r):]), !withinWord)
 		if n == 0 {
 			ok = len(strings.TrimSpace(want[:i])) >= minTruncatedLen && p.isCutAt(text, at)
 			return Match{from, endOfCut(text, at), splitsWord(text, from) || splitsNumber(text, from)}, ok

@@ -53,7 +53,7 @@ func FuzzPhrase(f *testing.F) {
 			t.Skip("the phrase contains a NUL byte")
 		}
 
-		p := mask.Phrase{Text: phrase, InLinks: true}
+		p := mask.Phrase{Text: phrase}
 		got := mask.RedactMatches(text, p.Find(text))
 		if strings.Count(got, "\n") != strings.Count(text, "\n") {
 			t.Errorf("got %q, want as many lines as in %q", got, text)

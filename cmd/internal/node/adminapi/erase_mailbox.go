@@ -6,10 +6,9 @@ import "refdesk/cluster/desk"
 
 // ErasedMailbox is a mailbox's progress with an erasure.
 type ErasedMailbox struct {
-	Name         string          `json:"name"`
-	State        desk.SweepState `json:"state"`
-	Unmatched    int             `json:"unmatched"`
-	ExcludesSent bool            `json:"excludes_sent,omitempty"`
+	Name      string          `json:"name"`
+	State     desk.SweepState `json:"state"`
+	Unmatched int             `json:"unmatched"`
 }
 
 func (s *Server) erasedMailboxes(r desk.Reader, e *desk.Erasure) (out []ErasedMailbox) {

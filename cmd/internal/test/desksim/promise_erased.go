@@ -46,7 +46,7 @@ func (p *erasedAlone) before(request desk.Request) {
 	}
 
 	p.expectErasure(x.Person)
-	if t := p.s.storedTicket(x.Ticket); t.Email != "" && t.Parent == 0 && p.s.level() >= 17 {
+	if t := p.s.storedTicket(x.Ticket); t.Email != "" && t.Parent == 0 {
 		p.expectErasureOf(t)
 	}
 }

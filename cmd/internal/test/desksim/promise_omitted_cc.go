@@ -75,7 +75,7 @@ func chosenBy(command desk.Command, requester string) []string {
 
 func (p *omittedCc) recordOmissions(o outcome, e *desk.TicketEntry) {
 	for t, after := range written[desk.Ticket](o) {
-		joins := p.s.level() >= 17 && !t.HasParticipant(e.Email) && hasAddress(after.Cc, e.Email)
+		joins := !t.HasParticipant(e.Email) && hasAddress(after.Cc, e.Email)
 		if t.Number != e.Ticket || t.Parent != 0 || t.Spam || !(joins || p.hasJoinedBefore(e) || desk.SameAddress(t.Email, e.Email)) {
 			continue
 		}
@@ -93,7 +93,7 @@ func (p *omittedCc) hasJoinedBefore(e *desk.TicketEntry) bool {
 	isFirst := func(first *desk.TicketEntry) bool {
 		return first.Ticket == e.Ticket && first.N != e.N && first.NewSender && desk.SameAddress(first.Email, e.Email)
 	}
-	return p.s.level() >= 18 && !e.JoinsAsOptionalRecipient() && len(matching(p.s, isFirst)) > 0
+	return !e.JoinsAsOptionalRecipient() && len(matching(p.s, isFirst)) > 0
 }
 
 // hasLapsed reports whether the ticket's people have changed, the address is a recipient of another

@@ -59,7 +59,7 @@ func (p *redacted) after(o outcome) {
 		p.s.fail("Redacted", "the email for %d/%d has redacted text", x.Ticket, x.Entry)
 	}
 
-	if x, ok := o.Command.(*desk.ClaimMail); ok && o.reply.Value == string(desk.OutClaimed) && p.s.level() >= 17 {
+	if x, ok := o.Command.(*desk.ClaimMail); ok && o.reply.Value == string(desk.OutClaimed) {
 		m := p.s.storedMail(x.ID)
 		if p.s.storedEntry(entryRef(m.Ticket, m.Entry)).MailID == m.ID && containsAny(markersIn(string(m.Body)), p.earlier) {
 			p.s.fail("Redacted", "the email for %d/%d leaves with redacted text", m.Ticket, m.Entry)

@@ -26,7 +26,7 @@ type devicesData struct {
 	Joined   string // login of the linked OIDC identity, if any
 	Browsers []browserRow
 	Profile  *profileForm
-	Asking   *askingData // nil if the feature level lacks it
+	Asking   *askingData
 	Queues   []desk.QueueChoice
 	Mail     *staffMailPreference // nil if tickets by email are unavailable
 	Lines    bool                 // the user's XMPP chats use fixed chat slots

@@ -25,10 +25,6 @@ type askingData struct {
 }
 
 func (p *Pages) readAsking(rd desk.Reader, who *session.Identity) *askingData {
-	if !rd.CanBeAskedFor() {
-		return nil
-	}
-
 	data := &askingData{URL: strings.TrimSuffix(p.Server.PatronURL(p.deps.ChatURL), "/")}
 	for _, id := range who.Departments {
 		if d, err := rd.Department(id); err == nil && !d.Archived && rd.AskableStaff(id)[who.Account] != "" {

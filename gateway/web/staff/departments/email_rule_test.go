@@ -9,7 +9,6 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/desktest"
 	"refdesk/gateway/web/staff/internal/stafftest"
 )
 
@@ -89,14 +88,4 @@ func TestEmailRulesStayInTheirLibrary(t *testing.T) {
 	assertOmits(t, lena.Get("/departments/north"), "bea@patron.example")
 	lena.Get(path+"?number=1").AssertContains(t, http.StatusNotFound)
 	lena.PostBlank(path+"?number=1", "do", "remove").AssertContains(t, http.StatusForbidden)
-}
-
-func TestEmailRulesWaitForTheUpgrade(t *testing.T) {
-	store := desktest.NewStoreAt(desk.Floor)
-	if err := store.Library(); err != nil {
-		t.Fatal(err)
-	}
-
-	l := stafftest.LibraryAtLevel(t, store, desk.Floor)
-	l.As("lena").PostBlank(rulePath, "phrase", "Invoice").AssertContains(t, http.StatusUnprocessableEntity, "every node has been upgraded")
 }

@@ -261,14 +261,9 @@ func (p *Pages) ReadImport(w http.ResponseWriter, r *http.Request, who *session.
 		return p.applyImport(w, r, who, k, f, plan)
 	}
 
-	canStage, readErr := desk.Get(r.Context(), p, who.Actor, func(rd desk.Reader) bool { return rd.CanStageImport(f.Kind) })
-	if readErr != nil {
-		return readErr
-	}
-
 	// Do not keep a refused file if no choice on the page can correct it.
 	usable := err == nil || len(plan.Columns) > 0 || plan.EncodingQuestion != nil
-	if !usable || !canStage {
+	if !usable {
 		return p.showPlan(w, r, who, k, f, plan, err)
 	}
 
@@ -401,13 +396,11 @@ type importRow struct {
 // importRows lists the imports of kind k that the user can manage.
 func (p *Pages) importRows(rd desk.Reader, who *session.Identity, k ImportKind) (out []importRow) {
 	names := rd.StaffNames()
-	if rd.CanStageImport(k.kind) {
-		for _, i := range rd.Imports() {
-			if k.includes(i) {
-				row := p.importRow(rd, i)
-				row.By = names(i.By)
-				out = append(out, row)
-			}
+	for _, i := range rd.Imports() {
+		if k.includes(i) {
+			row := p.importRow(rd, i)
+			row.By = names(i.By)
+			out = append(out, row)
 		}
 	}
 

@@ -156,7 +156,6 @@ type savedReplyData struct {
 	Edit   bool // Form is an existing reply
 	Opened bool // the user asked for Form, so phones show it instead of the list
 	Shares bool // the user may edit shared replies
-	CanTag bool // see desk.Reader.CanTagSavedReplies
 }
 
 func newSavedReplyData(r *http.Request) *savedReplyData {
@@ -192,7 +191,6 @@ func (p *Pages) showSavedReplies(
 	page := session.Page{Title: "Saved replies", Section: "/replies", Scripts: []string{"replies.js"}, Data: data, Err: formErr}
 	return p.Show(w, r, who, "replies", page, func(rd desk.Reader) error {
 		data.Shares = rd.SharesSavedReply("")
-		data.CanTag = rd.CanTagSavedReplies()
 		all, err := readSavedReplies(rd, who.Account)
 		data.filter(all)
 		data.Replies, data.Paging = session.Paginate(r, "/replies", "page", data.Replies, session.PageSize)

@@ -6,8 +6,6 @@ import (
 	"net/http"
 	"testing"
 
-	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/desktest"
 	"refdesk/gateway/web/staff/internal/stafftest"
 )
 
@@ -29,17 +27,5 @@ func TestTagsAndStatus(t *testing.T) {
 	}
 	if got := save("tags", "").Value("tags"); got != "" {
 		t.Errorf("got tags %q, want none", got)
-	}
-}
-
-func TestNoTagsBeforeUpgrade(t *testing.T) {
-	store := desktest.NewStoreAt(desk.Floor)
-	if err := store.Library(); err != nil {
-		t.Fatal(err)
-	}
-
-	l := stafftest.LibraryAtLevel(t, store, desk.Floor)
-	if l.As("ana").Get("/replies?new=1").HasField("tags") {
-		t.Error("the form offers tags, which the desk cannot store yet")
 	}
 }

@@ -67,7 +67,7 @@ func (p *Pages) showWebhooks(
 	data.Kinds = webhookKinds(string(data.Typed.Kind))
 	page := session.Page{Title: "Webhooks", Section: webhooksPath, Data: &data, Err: formErr}
 	return p.Show(w, r, who, "webhooks", page, func(rd desk.Reader) error {
-		for _, t := range rd.WebhookTypes() {
+		for _, t := range desk.WebhookTypes() {
 			selected := slices.Contains(data.Typed.Types, t)
 			data.Types = append(data.Types, form.NewChoice(string(t), webhookEventLabels[t], selected))
 		}

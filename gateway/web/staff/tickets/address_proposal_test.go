@@ -132,13 +132,3 @@ func TestCcCopyIsNotShownAsSentToThePatron(t *testing.T) {
 		t.Errorf("got %s, want the patron's copy shown as cancelled, not rejected", got)
 	}
 }
-
-// Below level 18 an empty address means "unchanged", so the form must not let it pass for a removal.
-func TestPatronFormRequiresAnExistingAddress(t *testing.T) {
-	l := libraryAtFloor(t)
-	_, ticket, _ := proposeAddress(l)
-	got := l.As("ana").Get(stafftest.TicketURL(ticket)).Body
-	if want := `value="ada@x.test" maxlength="254" required`; !strings.Contains(got, want) {
-		t.Errorf("got %s, want %s in it", got, want)
-	}
-}

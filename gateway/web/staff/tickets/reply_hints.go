@@ -41,9 +41,7 @@ func (p *Pages) ReplyHints(w http.ResponseWriter, r *http.Request, who *session.
 			hints.OffCampus = converted
 		}
 
-		if rd.CanLinkFiles() {
-			hints.Linked = wording.LinkedFiles(text, files)
-		}
+		hints.Linked = wording.LinkedFiles(text, files)
 		return hints
 	})
 	if err != nil {

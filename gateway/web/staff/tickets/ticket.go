@@ -60,7 +60,6 @@ type ticketData struct {
 	Danger         bool        // see danger.FlagsTicket
 	Withheld       string      // see wording.MessageWithheld; "" = no message is
 	TypedEmails    []string    // see desk.Reader.TicketTypedEmails
-	CanRemoveEmail bool
 	Departments    []desk.DepartmentView
 	People         []assigneeOption
 	MorePeople     bool     // People is truncated, so the form also has a text field
@@ -283,7 +282,7 @@ func (p *Pages) showTicket(
 		Section: "/tickets",
 		Scripts: []string{"ticket.js"},
 		Data:    t,
-		Undo:    cmp.Or(undoForm(r, t.Seen, "values", ticketops.Fingerprint(t.Ticket)), t.undoSendForm(r, who.Account), undoResendForm(r, n)),
+		Undo:    cmp.Or(undoForm(r, "values", ticketops.Fingerprint(t.Ticket)), t.undoSendForm(r, who.Account), undoResendForm(r, n)),
 	})
 }
 
@@ -327,7 +326,6 @@ func (p *Pages) readTicket(rd desk.Reader, r *http.Request, ticket *desk.Ticket,
 
 	t.Danger = danger.FlagsTicket(rd, ticket)
 	t.TypedEmails = rd.TicketTypedEmails(ticket)
-	t.CanRemoveEmail = rd.CanRemoveEmail()
 	if rd.TicketHasWithheldMessage(ticket) {
 		t.Withheld = wording.MessageWithheld
 	}

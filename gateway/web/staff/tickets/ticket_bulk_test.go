@@ -47,20 +47,21 @@ func TestBulkCloseAndUndo(t *testing.T) {
 	}
 }
 
-func TestUndoNeedsFingerprint(t *testing.T) {
+func TestUndoNeedsTheChange(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	a := l.OpenTicket("Lost my card", "a@example.org")
-	l.Do("ana", &desk.SetTicketState{Ticket: a, State: desk.TicketClosed, NoAnswer: true})
+	closed := l.Do("ana", &desk.SetTicketState{Ticket: a, State: desk.TicketClosed, NoAnswer: true})
 
-	assertUndo := func(key, item string, want desk.TicketState) {
+	assertUndo := func(key, suffix string, want desk.TicketState) {
 		t.Helper()
-		l.As("ana").PostAndFollow("/tickets/restore", "key", key, "undo", "closed:"+item+".open")
+		l.As("ana").PostAndFollow("/tickets/restore", "key", key, "undo", "closed:"+stafftest.Decimal(a)+suffix)
 		if got := l.TicketStates(a)[0]; got != want {
-			t.Errorf("%s: got %s, want %s", item, got, want)
+			t.Errorf("%q: got %s, want %s", suffix, got, want)
 		}
 	}
-	assertUndo("restore-without", stafftest.Decimal(a), desk.TicketClosed)
-	assertUndo("restore-with-it", stafftest.Decimal(a)+"~"+ticketops.Fingerprint(l.ReadTicket(a)), desk.TicketOpen)
+	assertUndo("restore-without", "", desk.TicketClosed)
+	assertUndo("restore-by-values", "~"+ticketops.Fingerprint(l.ReadTicket(a))+".open", desk.TicketClosed)
+	assertUndo("restore-with-it", "@"+stafftest.Decimal(closed.Seq), desk.TicketNew)
 }
 
 // Bulk actions ignore tickets outside the user's departments.
@@ -68,10 +69,12 @@ func TestBulkChecksPermissions(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	a := l.OpenTicket("Lost my card", "a@example.org")
 	l.As("dora").PostAndFollow("/tickets/close", "key", "close-01234567", "ticket", stafftest.Decimal(a)).AssertContains(t, http.StatusOK, "no longer available")
-	token := "closed:" + stafftest.Decimal(a) + "~" + ticketops.Fingerprint(l.ReadTicket(a)) + ".open"
+
+	assigned := l.Do("ana", &desk.AssignTicket{Ticket: a, To: "ben"})
+	token := "assigned:" + stafftest.Decimal(a) + "@" + stafftest.Decimal(assigned.Seq)
 	l.As("dora").PostAndFollow("/tickets/restore", "key", "close-12345678", "undo", token).AssertContains(t, http.StatusOK, "Nothing was changed")
-	if got := l.TicketStates(a); got[0] != desk.TicketNew {
-		t.Errorf("ticket status = %s, want new", got[0])
+	if got := l.ReadTicket(a); got.State != desk.TicketNew || got.Assignee != "ben" {
+		t.Errorf("ticket is %s and with %q, want new and with ben", got.State, got.Assignee)
 	}
 }
 

@@ -148,7 +148,7 @@ func (p *Pages) ListPage(w http.ResponseWriter, r *http.Request, who *session.Id
 		Title:   "Tickets",
 		Section: "/tickets",
 		Wide:    true,
-		Undo:    undoForm(r, data.Seen, "back", data.Self),
+		Undo:    undoForm(r, "back", data.Self),
 		Data:    &data,
 	})
 }

@@ -5,7 +5,6 @@ package tickets
 import (
 	"net/http"
 	"net/url"
-	"strconv"
 
 	"refdesk/gateway/ops/ticketops"
 	"refdesk/gateway/web/staff/session"
@@ -32,20 +31,20 @@ func withParam(page, name, value string) string {
 
 // undoForm returns the Undo form for the action in the request URL, or nil. It has one extra hidden
 // field: "back" (the URL) on a list, or "values" (the fingerprint) on a ticket page.
-func undoForm(r *http.Request, seen uint64, field, value string) *session.Undo {
+func undoForm(r *http.Request, field, value string) *session.Undo {
 	change := r.URL.Query().Get("undo")
 	if len(ticketops.ParseChange(change).Tickets()) == 0 {
 		return nil
 	}
 
-	fields := map[string]string{"undo": change, "seen": strconv.FormatUint(seen, 10), field: value}
+	fields := map[string]string{"undo": change, field: value}
 	return &session.Undo{Path: "/tickets/restore", Fields: fields}
 }
 
 // Restore handles POST /tickets/restore, which undoes the change given in the form.
 func (p *Pages) Restore(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	change := ticketops.ParseChange(r.PostFormValue("undo"))
-	result, err := p.ops(r, who).Undo(r.Context(), change, seenSeq(r))
+	result, err := p.ops(r, who).Undo(r.Context(), change)
 	if err != nil {
 		return err
 	}

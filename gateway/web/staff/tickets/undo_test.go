@@ -152,30 +152,3 @@ func TestSnoozeThatEndsEarlyLeavesItsDate(t *testing.T) {
 	l.IngestPatronMail("11", "Thanks!", desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
 	lena.Get(stafftest.TicketURL(n)).AssertContains(t, http.StatusOK, entry)
 }
-
-// libraryAtFloor returns a desk that is held at the previous release's feature level.
-func libraryAtFloor(t *testing.T) *stafftest.Library {
-	store := desktest.NewStoreAt(desk.Floor)
-	if err := store.Library(); err != nil {
-		t.Fatal(err)
-	}
-
-	return stafftest.LibraryAtLevel(t, store, desk.Floor)
-}
-
-func TestUndoWorksBeforeTheUpgradeIsFinished(t *testing.T) {
-	l := libraryAtFloor(t)
-	n := snoozedTicket(l, "1")
-	ana := l.As("ana")
-	submitForm(ana, ana.PostAndFollow(stafftest.TicketURL(n)+"/assign", "to", "ben"), "/tickets/restore").
-		AssertContains(t, http.StatusOK, "Change undone.")
-	if got := l.ReadTicket(n); got.Assignee != "ana" || got.SnoozedUntil == 0 {
-		t.Errorf("ticket is %s and with %q, want snoozed and with ana", got.List(), got.Assignee)
-	}
-
-	l.Do("ana", &desk.SaveDraft{Ticket: n, Text: "It is on order."})
-	ana.PostAndFollow(stafftest.TicketURL(n)+"/share-draft", "part", "reply")
-	page := l.As("ben").Get(stafftest.TicketURL(n))
-	page.AssertContains(t, http.StatusOK, "Unsent draft: It is on order.")
-	stafftest.AssertBodyLacks(t, page, "Use in reply")
-}
