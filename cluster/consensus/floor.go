@@ -108,8 +108,7 @@ func (s *StoppedNode) Replay(tx desk.Tx, after uint64, orderly bool) (refused []
 		return nil, err
 	}
 
-	newDesk := desk.IsBlank(tx) && len(tail) > 0 && beginsDesk(tail[0].Command)
-	sameRules := desk.FeatureLevel(tx) >= desk.Floor || newDesk
+	sameRules := desk.FeatureLevel(tx) >= desk.Floor || desk.BeginsAtFloor(tx, tail)
 	replay, err := desk.Migrate(tx, tail)
 	if err != nil || sameRules || len(tail) == 0 {
 		return replay.Refused, err

@@ -266,8 +266,7 @@ func (x *AddPhrasing) apply(s *state) (Result, error) {
 const unwrittenAnswer = "To be written."
 
 func (x *AddPhrasing) startDraft(s *state, w *Phrasing) (Result, error) {
-	draft := FAQ{Slug: w.Target(), Question: x.Text, Answer: unwrittenAnswer, State: FAQDraft, Library: x.Library}
-	draft.ProvisionalSlug = true
+	draft := FAQ{Slug: w.Target(), Question: x.Text, Answer: unwrittenAnswer, State: FAQDraft, Library: x.Library, ProvisionalSlug: true}
 	return (&SetFAQ{FAQ: draft, New: true}).apply(s)
 }
 

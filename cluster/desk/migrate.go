@@ -12,13 +12,14 @@ type Replay struct {
 }
 
 // Migrate applies tail, the logged commands that the records don't reflect yet, and converts records
-// from below Floor to that level. At Floor or above, it only applies tail.
+// from below Floor to that level. At Floor or above, and for a desk that begins there, it only
+// applies tail.
 //
 // The result depends on where the tail begins, so nodes must not convert their own copies of a desk.
 // After an error, tx must be rolled back.
 func Migrate(tx Tx, tail []Envelope) (Replay, error) {
 	m := &migration{tx: tx, level: FeatureLevel(tx)}
-	m.converting = m.level < Floor
+	m.converting = m.level < Floor && !BeginsAtFloor(tx, tail)
 	number := loadMeta(tx).Number
 
 	if m.converting {
@@ -46,6 +47,15 @@ func Migrate(tx Tx, tail []Envelope) (Replay, error) {
 func IsBlank(src ReadTx) bool {
 	_, exists := src.Get(metaTable, string(new(meta).key()))
 	return !exists
+}
+
+// BeginsAtFloor reports whether tail is the whole log of a desk that never had a level below Floor.
+func BeginsAtFloor(src ReadTx, tail []Envelope) bool {
+	if !IsBlank(src) || len(tail) == 0 {
+		return false
+	}
+	raise, ok := tail[0].Command.(*RaiseLevel)
+	return ok && raise.Level >= Floor
 }
 
 // migration is the state of one Migrate.

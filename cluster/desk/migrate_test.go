@@ -57,6 +57,19 @@ func TestMigrateReportsWhatTheTailDid(t *testing.T) {
 	}
 }
 
+func TestMigrateOnlyAppliesTheLogOfANewDesk(t *testing.T) {
+	log := []desk.Envelope{adminEnvelope(&desk.RaiseLevel{Level: desk.Floor})}
+	want := desktest.NewMemory()
+	if _, _, err := desk.Apply(want, log[0]); err != nil {
+		t.Fatal(err)
+	}
+
+	got := desktest.NewMemory()
+	if _, err := desk.Migrate(got, log); err != nil || !bytes.Equal(desk.Digest(got), desk.Digest(want)) {
+		t.Errorf("got error %v and digest %x, want %x", err, desk.Digest(got), desk.Digest(want))
+	}
+}
+
 // TestMigrateKeepsSequenceNumbersOfTail matters because commands in the tail refer to earlier events.
 func TestMigrateKeepsSequenceNumbersOfTail(t *testing.T) {
 	records := recordsAtLevel(t, desk.Floor-2, 0)
