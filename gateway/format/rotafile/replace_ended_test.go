@@ -5,6 +5,7 @@ package rotafile
 import (
 	"fmt"
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 
@@ -36,9 +37,10 @@ func TestImportKeepsRecentlyEndedShifts(t *testing.T) {
 			}
 
 			// Who is on duty, days off and questions are as if the ended shifts had been deleted.
-			deleted := importOver(t, ImportOptions{Current: stored}, thursday, tc.file)
+			hasEnded := func(s desk.Shift) bool { return s.Last != 0 && s.Last < desk.DayOf(thursday) }
+			deleted := importOver(t, ImportOptions{Current: slices.DeleteFunc(slices.Clone(stored), hasEnded)}, thursday, tc.file)
 			got, _ := rota.Expand(d, nil, in.Rota(), thursday)
-			want, _ := rota.Expand(d, nil, deleted.Rota(), thursday)
+			want, _ := rota.Expand(d, nil, desk.ActiveShifts(deleted.Rota()), thursday)
 			if !reflect.DeepEqual(got, want) || formatDoubts(in) != formatDoubts(deleted) {
 				t.Errorf("got %v and the doubts %q, want %v and %q", got, formatDoubts(in), want, formatDoubts(deleted))
 			}

@@ -46,17 +46,17 @@ func summarize(shifts []desk.Shift) string {
 func TestImportReplacesFromItsFirstDate(t *testing.T) {
 	for name, tc := range map[string]struct{ stored, file, kept, doubt string }{
 		"next month":     {"ana,2026-12-17 ana,2026-12-31 ana,2027-01-04", "zoe,2027-01-04", "ana thu 2026-12-17; ana thu 2026-12-31", ""},
-		"ended":          {"ana,2026-12-16 ana,mon,,2026-12-14", "zoe,2027-03-01", "", ""},
+		"ended":          {"ana,2026-12-16 ana,mon,,2026-12-14", "zoe,2027-03-01", "ana mon until 2026-12-14; ana wed 2026-12-16", ""},
 		"series":         {"ana,mon ana,tue,2026-12-01,2027-06-01 ana,wed,2027-01-04", "zoe,2027-01-04", "ana mon until 2027-01-03; ana tue from 2026-12-01 until 2027-01-03", ""},
 		"never happened": {"ana,mon,2027-01-03", "zoe,2027-01-04", "", ""},
-		"from today":     {"ana,mon", "zoe,2026-12-17", "", ""},
+		"from today":     {"ana,mon", "zoe,2026-12-17", "ana mon until 2026-12-16", ""},
 		"undated":        {"ana,2026-12-21 ana,2027-06-01", "zoe,mon", "", ""},
 		"open-ended":     {"ana,2026-12-31 ana,2027-06-01", "zoe,mon,2027-01-04", "ana thu 2026-12-31", ""},
 
 		"past row":            {"ana,2026-12-21", "zoe,2026-12-14 zoe,2026-12-28", "ana mon 2026-12-21", "earlier-shifts=keep,delete: the file has an undated or past shift, so it would also replace the rota's shifts before 28 December 2026\n"},
 		"undated row":         {"ana,2026-12-21 ana,2027-06-01", "zoe,2027-01-04 zoe,mon", "ana mon 2026-12-21", "earlier-shifts"},
 		"past row and series": {"ana,mon", "zoe,2026-12-14 zoe,2026-12-28", "ana mon until 2026-12-27", "earlier-shifts"},
-		"past row repeated":   {"zoe,2026-12-14 zoe,2026-12-28", "zoe,2026-12-14 zoe,2026-12-28", "", ""},
+		"past row repeated":   {"zoe,2026-12-14 zoe,2026-12-28", "zoe,2026-12-14 zoe,2026-12-28", "zoe mon 2026-12-14", ""},
 		"series for series":   {"ana,mon zoe,2027-01-04", "zoe,2027-01-04 zoe,mon", "", ""},
 		"single in series":    {"zoe,2026-12-21", "zoe,2027-01-05 zoe,mon", "", ""},
 
@@ -106,8 +106,9 @@ func TestImportKeepsRunningNightShift(t *testing.T) {
 	night := []desk.Shift{{Staff: "ana", Every: 1, First: yesterday, Last: yesterday, From: 22 * 60, To: 30 * 60}}
 	for hour, want := range map[int]int{5: 1, 7: 0} {
 		now := rota.DateOf(yesterday + 1).Add(time.Duration(hour) * time.Hour)
-		if in := importOver(t, ImportOptions{Current: night}, now, "zoe,2026-12-18"); len(in.Kept) != want {
-			t.Errorf("at %d:00: kept %d shifts, want %d", hour, len(in.Kept), want)
+		in := importOver(t, ImportOptions{Current: night}, now, "zoe,2026-12-18")
+		if got := len(desk.ActiveShifts(in.Kept)); got != want {
+			t.Errorf("at %d:00: kept %d active shifts, want %d", hour, got, want)
 		}
 	}
 }
