@@ -4,6 +4,7 @@ package ticketops
 
 import (
 	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"math/rand/v2"
@@ -355,5 +356,20 @@ func TestUndoRefusesAChangedTicket(t *testing.T) {
 				fail("changed", "ticket %d: refused = %v, differences = %q; want a refusal", n, refused, differences)
 			}
 		})
+	}
+}
+
+func TestMoveToAnotherLibraryOffersNoUndo(t *testing.T) {
+	w := &world{Store: desktest.NewCurrentStore(), t: t}
+	admin := desk.Staff{Account: "ada", Name: "Ada Quill", PublicName: "Ada", Role: desk.RoleAdmin}
+	if err := errors.Join(w.Consortium(), w.Admin(&desk.SetStaff{Staff: admin, New: true})); err != nil {
+		t.Fatal(err)
+	}
+
+	o := w.as("ada")
+	n := w.try(o.Actor, &desk.OpenTicket{Department: "north", Subject: "Loans"}).Ticket
+	result, err := o.Apply(t.Context(), n, Assign(Assignment{Department: "south", Move: true}))
+	if err != nil || result.Ticket.Department != "south" || len(result.Change.Tickets()) > 0 {
+		t.Errorf("got %+v, %v, want a moved ticket and no change to undo", result, err)
 	}
 }

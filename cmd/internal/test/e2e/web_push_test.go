@@ -68,7 +68,7 @@ func (s *webClient) visitChats(origin, show string) {
 	}
 	defer conn.Close(websocket.StatusGoingAway, "")
 
-	err = conn.Write(ctx, websocket.MessageText, []byte(`{"type":"hello","page":"page-of-phone","account":"ana","holds":true,"show":"`+show+`"}`))
+	err = conn.Write(ctx, websocket.MessageText, []byte(`{"type":"hello","page":"page-of-phone","account":"ana","show":"`+show+`"}`))
 	for frame := []byte(nil); err == nil && !strings.HasPrefix(string(frame), `{"type":"board"`); {
 		_, frame, err = conn.Read(ctx)
 	}
