@@ -26,6 +26,8 @@ Occasional checks:
   make other-day         Run the tests with the clock set to another day
   make simulate          Check the product's promises in HISTORIES random histories, starting at SEED
   make fuzz              Run each fuzz target for FUZZTIME
+  make test-releases     Build all earlier releases from git, and run the upgrade tests that need them
+  make release-data      Write the committed test data of each release that has none
   make proof             Run the longest tests, and check every page in every state
   make e2e-clients       Test every supported XMPP client, and update the compatibility table
   make e2e-desktop       The same for desktop clients, on virtual screens (root)
@@ -185,6 +187,19 @@ quick: test
 
 test-integration: go clients
 	@$(GOTESTSUM) -- $(TESTFLAGS) $(LONGEST) $(PACKAGES)
+
+# Only these targets may build releases before the last two. Elsewhere, a test that asks for one is skipped if it matches RELEASE_TESTS,
+# and fails otherwise. See cmd/internal/test/compat.
+.PHONY: test-releases release-data
+test-releases release-data package-test: export REFDESK_RELEASES := all
+RELEASE_TESTS := TestUpgradeFromRelease|TestOlder(CLI|Node)|TestConversion(UnderLoad|OfDemo|Accepts)|SampleDataAfterUpgrade|TestMigrateAgrees|OnConvertedData
+RELEASE_PACKAGES := ./cmd/internal/test/e2e ./cmd/internal/test/compat
+
+test-releases: go clients
+	$(GO) test -count=1 -v $(TESTFLAGS) -run '$(RELEASE_TESTS)' $(RELEASE_PACKAGES)
+
+release-data: go
+	REFDESK_RELEASE_DATA=1 $(GO) test -count=1 -v $(TESTFLAGS) -run '^TestWriteRelease' $(RELEASE_PACKAGES)
 
 # The overlay is in GOFLAGS for the programs that tests build. Everything is compiled anew with it, once: the day is read when they run.
 other-day: go clients

@@ -153,7 +153,7 @@ func selectServers(dir string, o options) ([]server, error) {
 
 		if d, ok := s.(*desk); ok && d.bin == "" {
 			fmt.Fprintln(os.Stderr, "building", d.title)
-			d.bin, err = compat.Build(".", compat.LastRelease)
+			d.bin, err = compat.BuildLastRelease(".")
 			if err != nil {
 				missing = append(missing, fmt.Sprintf("%s (%v)", d.title, err))
 				continue

@@ -236,7 +236,7 @@ func splitDocument(file string) (before, after string, err error) {
 }
 
 // lastRelease begins the names of the servers that run the last release.
-var lastRelease = compat.LastRelease[:7]
+var lastRelease = compat.LastRelease().Commit[:7]
 
 var padding = regexp.MustCompile(" {2,}")
 

@@ -11,17 +11,45 @@ import (
 	"slices"
 	"strings"
 	"syscall"
+	"testing"
 )
 
-// Build returns the path of the refdesk binary of a commit, given by its full hash. The binary is
-// compiled on first use and kept in the user's cache directory, so callers must not modify it.
-func Build(repository, commit string) (string, error) {
-	return cached(commit, func(workDir, binary string) error {
-		source, err := Unpack(repository, commit, workDir)
+// Binary returns the path of a release's refdesk binary, or skips the test if this run does not build
+// that release. The binary is compiled on first use and kept in the user's cache directory, so callers
+// must not modify it.
+func Binary(t testing.TB, repository string, r Release) string {
+	t.Helper()
+	require(t, repository, r, wholeRelease)
+
+	path, err := build(repository, r)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return path
+}
+
+// Source is like Binary, but returns a temporary copy of the release's source, ready to compile.
+func Source(t testing.TB, repository string, r Release) string {
+	t.Helper()
+	require(t, repository, r, wholeRelease)
+
+	source, err := unpack(repository, r, t.TempDir())
+	if err != nil {
+		t.Fatal(err)
+	}
+	return source
+}
+
+// BuildLastRelease is like Binary for the last release, and needs no test.
+func BuildLastRelease(repository string) (string, error) { return build(repository, LastRelease()) }
+
+func build(repository string, r Release) (string, error) {
+	return cached(r.Commit, func(workDir, binary string) error {
+		source, err := unpack(repository, r, workDir)
 		if err != nil {
 			return err
 		}
-		return compileRelease(commit, source, "./cmd/refdesk", binary)
+		return compileRelease(r, source, "./cmd/refdesk", binary)
 	})
 }
 
@@ -67,9 +95,9 @@ func cached(key string, build func(workDir, binary string) error) (string, error
 	return path, os.Rename(binary, path)
 }
 
-// Unpack extracts the source of a commit below dir, ready to compile, and returns its path.
-func Unpack(repository, commit, dir string) (string, error) {
-	source, err := filepath.Abs(filepath.Join(dir, commit))
+// unpack extracts the source of a release below dir, ready to compile, and returns its path.
+func unpack(repository string, r Release, dir string) (string, error) {
+	source, err := filepath.Abs(filepath.Join(dir, r.Commit))
 	if err != nil {
 		return "", err
 	}
@@ -78,7 +106,7 @@ func Unpack(repository, commit, dir string) (string, error) {
 	}
 
 	archive := source + ".tar"
-	if err := run("git", "-C", repository, "archive", "-o", archive, commit); err != nil {
+	if err := run("git", "-C", repository, "archive", "-o", archive, r.Commit); err != nil {
 		return "", err
 	}
 	if err := run("tar", "-xf", archive, "-C", source); err != nil {
@@ -117,10 +145,10 @@ func Compile(source, pkg, binary string, flags ...string) error {
 	return run(slices.Concat(build, flags, []string{"-o", binary, pkg})...)
 }
 
-// compileRelease is Compile for a commit's source. Without inlining, its own packages compile in about
+// compileRelease is Compile for a release's source. Without inlining, its own packages compile in about
 // 40% less time. The last release keeps it, because benchmarks measure that binary.
-func compileRelease(commit, source, pkg, binary string) error {
-	if commit == LastRelease {
+func compileRelease(r Release, source, pkg, binary string) error {
+	if r == LastRelease() {
 		return Compile(source, pkg, binary)
 	}
 	return Compile(source, pkg, binary, "-gcflags=./...=-dwarf=false -l")

@@ -4,13 +4,9 @@ package compat
 
 import (
 	"bytes"
-	"crypto/sha256"
-	_ "embed"
 	"flag"
 	"fmt"
 	"maps"
-	"os"
-	"path/filepath"
 	"slices"
 	"testing"
 
@@ -18,21 +14,12 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
-	"refdesk/cluster/lib/testenv"
 	"refdesk/cmd/internal/test/desksim"
 )
 
-var (
-	//go:embed testdata/history.go.txt
-	historyMain string
+var deskCount = flag.Uint64("desks", 6, "number of random old desks for each feature level that the tests of Migrate convert")
 
-	//go:embed testdata/upgrade.go.txt
-	upgradeMain string
-
-	deskCount = flag.Uint64("desks", 6, "number of random old desks for each feature level that the tests of Migrate convert")
-)
-
-// These types have copies in testdata/history.go.txt and testdata/upgrade.go.txt.
+// These types have copies in testdata/history.go.txt and testdata/rules.go.txt.
 type (
 	historyRequest struct {
 		Seed, Level, NodeLevel uint64
@@ -51,12 +38,12 @@ type (
 // every level below desk.Floor. Migration steps call today's rules, so a change of those can alter their
 // results.
 func TestMigrateAgreesWithOldUpgrade(t *testing.T) {
-	old := programOf(t, FifteenthRelease, historyMain)
-	last := programOf(t, LastRelease, upgradeMain)
+	last := rulesProbe(t)
 
 	for level := uint64(1); level < desk.Floor; level++ {
 		t.Run(fmt.Sprint("level ", level), func(t *testing.T) {
 			t.Parallel()
+			old := historyProbe(t, level)
 			for i := range *deskCount {
 				seed := level*1000 + i
 				var h history
@@ -86,10 +73,17 @@ func TestMigrateAgreesWithOldUpgrade(t *testing.T) {
 // TestMixedNodesAgreeOnConvertedData is like TestMixedNodesAgree, but starts from converted desks,
 // whose records have shapes that no command at desk.Floor produces.
 func TestMixedNodesAgreeOnConvertedData(t *testing.T) {
-	old := programOf(t, FifteenthRelease, historyMain)
-	last := programOf(t, LastRelease, upgradeMain)
+	last := rulesProbe(t)
 
-	for i := range *deskCount * 5 {
+	// The desks of 0.15.0 are at various levels below its own. Those of a later release are at its floor.
+	t.Run("old levels", func(t *testing.T) { compareOnConvertedData(t, historyProbe(t, 1), last, *deskCount*5) })
+	for level := lastWithAllRules().Level + 1; level < desk.Floor; level++ {
+		t.Run(fmt.Sprint("level ", level), func(t *testing.T) { compareOnConvertedData(t, historyProbe(t, level), last, *deskCount*2) })
+	}
+}
+
+func compareOnConvertedData(t *testing.T, old, last probe, desks uint64) {
+	for i := range desks {
 		seed := 3*i + 1 // these logs begin below the release's level
 		var h history
 		old.call(t, "split", historyRequest{Seed: seed, Length: logLength}, &h)
@@ -126,30 +120,6 @@ func TestMixedNodesAgreeOnConvertedData(t *testing.T) {
 			}
 		}
 	}
-}
-
-// programOf compiles a main package against a release, or finds the result in the cache.
-func programOf(t *testing.T, commit, main string) probe {
-	testenv.Integration(t)
-	if !HasCommit(repository, commit) {
-		t.Skipf("needs commit %.7s in the git history", commit)
-	}
-
-	hash := sha256.Sum256([]byte(main))
-	path, err := cached(fmt.Sprintf("%s-program-%x", commit, hash[:8]), func(workDir, binary string) error {
-		source, err := Unpack(repository, commit, workDir)
-		if err != nil {
-			return err
-		}
-		if err := os.WriteFile(filepath.Join(source, "cmd/program.go"), []byte(main), 0o600); err != nil {
-			return err
-		}
-		return compileRelease(commit, source, "cmd/program.go", binary)
-	})
-	if err != nil {
-		t.Fatal(err)
-	}
-	return probe(path)
 }
 
 func migrate(t *testing.T, state *desktest.Memory) {

@@ -25,14 +25,12 @@ var logCount = flag.Uint64("logs", 150, "number of random logs that TestMixedNod
 // the last release's feature level, the current code must store the same records and return the
 // same replies. A failure usually means that a change to Apply lacks a feature gate.
 func TestMixedNodesAgree(t *testing.T) {
-	testenv.Integration(t)
-	release := lastRelease()
-	p := probeOf(t, release)
+	last := rulesProbe(t)
 
 	for seed := range *logCount {
-		log := desksim.Log(seed, release.Level, logLength)
+		log := desksim.Log(seed, LastRelease().Level, logLength)
 		var want []result
-		p.call(t, "replay", probeInput(log), &want)
+		last.call(t, "replay", history{Rest: probeInput(log)}, &want)
 
 		for i, entry := range log {
 			if i == len(want) {
@@ -45,15 +43,10 @@ func TestMixedNodesAgree(t *testing.T) {
 	}
 }
 
-func lastRelease() Release {
-	releases := Releases()
-	return releases[len(releases)-1]
-}
-
 // TestEveryReleasedCommandIsGenerated keeps TestMixedNodesAgree complete. A command that is always
 // refused, or never changes anything, would exercise little more than its validation.
 func TestEveryReleasedCommandIsGenerated(t *testing.T) {
-	level := lastRelease().Level
+	level := LastRelease().Level
 	if level != desk.Level-1 {
 		t.Fatalf("level of the last release: got %d, want %d; update Releases", level, desk.Level-1)
 	}

@@ -5,7 +5,7 @@ package compat
 import (
 	"bytes"
 	"crypto/sha256"
-	_ "embed"
+	"embed"
 	"encoding/gob"
 	"fmt"
 	"os"
@@ -20,11 +20,8 @@ import (
 const repository = "../../../.."
 
 var (
-	//go:embed testdata/main.go.txt
-	probeMain string
-
-	//go:embed testdata/fill.go.txt
-	probeFill string
+	//go:embed testdata/*.go.txt
+	templates embed.FS
 
 	// tableMethod matches the method that makes a type in package desk a record.
 	tableMethod = regexp.MustCompile(`(?m)^func \((?:\w+ )?\*(\w+)\) table\(\) Table`)
@@ -33,28 +30,58 @@ var (
 // probe is the path of a small program that is compiled against a release's own packages.
 type probe string
 
-// forEachRelease runs test as a parallel subtest for each release.
-func forEachRelease(t *testing.T, test func(*testing.T, Release, probe)) {
-	testenv.Integration(t)
+// probeFiles maps the paths that a probe adds to a release's source to templates in testdata. A file in
+// one of the product's packages makes Go compile that package again, with everything that imports it.
+type probeFiles map[string]string
 
-	for _, release := range Releases() {
-		t.Run(release.Commit[:7], func(t *testing.T) {
-			t.Parallel()
-			test(t, release, probeOf(t, release))
-		})
-	}
+// probeMain is the path of a probe's main package.
+const probeMain = "cmd/probe.go"
+
+// storeProbe returns the probe that writes a release's Records. Only `make release-data` builds it.
+func storeProbe(t *testing.T, release Release) probe {
+	return probeOf(t, release, wholeRelease, probeFiles{probeMain: "store", "cluster/desk/probe_fill.go": "fill"})
 }
 
-// probeOf builds a release's probe, or finds it in the cache.
-func probeOf(t *testing.T, release Release) probe {
-	if !HasCommit(repository, release.Commit) {
-		t.Skipf("needs commit %.7s in the git history", release.Commit)
+// rulesProbe returns the probe that applies commands with the last release's rules.
+func rulesProbe(t *testing.T) probe {
+	return probeOf(t, LastRelease(), domainOnly, probeFiles{probeMain: "rules"})
+}
+
+// historyProbe returns a probe that makes random desks at a level below desk.Floor. After 0.15.0, a
+// release has the rules of only two levels. This uses the later of the two that have them, because
+// for the newest level that is the last release, which is compiled anyway.
+func historyProbe(t *testing.T, level uint64) probe {
+	if old := lastWithAllRules(); level <= old.Level {
+		return probeOf(t, old, domainOnly, probeFiles{probeMain: "history"})
 	}
 
-	hash := sha256.Sum256([]byte(probeMain + probeFill + tableMethod.String()))
-	key := fmt.Sprintf("%s-probe-%x", release.Commit, hash[:8])
-	path, err := cached(key, func(workDir, binary string) error {
-		return buildProbe(release, workDir, binary)
+	for _, release := range Releases() {
+		if release.Level == level+1 {
+			return probeOf(t, release, domainOnly, probeFiles{probeMain: "history", "cmd/internal/test/desksim/probe.go": "raising"})
+		}
+	}
+	t.Fatalf("no release has %d as its floor", level)
+	return ""
+}
+
+// probeOf builds a probe, or finds it in the cache.
+func probeOf(t *testing.T, release Release, p part, files probeFiles) probe {
+	t.Helper()
+	testenv.Integration(t)
+	require(t, repository, release, p)
+
+	texts := map[string]string{}
+	for path, name := range files {
+		text, err := templates.ReadFile("testdata/" + name + ".go.txt")
+		if err != nil {
+			t.Fatal(err)
+		}
+		texts[path] = string(text)
+	}
+
+	hash := sha256.Sum256(fmt.Append(nil, texts, tableMethod)) // fmt sorts maps
+	path, err := cached(fmt.Sprintf("%s-probe-%x", release.Commit, hash[:8]), func(workDir, binary string) error {
+		return buildProbe(release, texts, workDir, binary)
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -62,8 +89,8 @@ func probeOf(t *testing.T, release Release) probe {
 	return probe(path)
 }
 
-func buildProbe(release Release, workDir, binary string) error {
-	source, err := Unpack(repository, release.Commit, workDir)
+func buildProbe(release Release, texts map[string]string, workDir, binary string) error {
+	source, err := unpack(repository, release, workDir)
 	if err != nil {
 		return err
 	}
@@ -73,7 +100,7 @@ func buildProbe(release Release, workDir, binary string) error {
 	}
 
 	data := map[string]any{"Level": release.Level, "Records": records}
-	for path, text := range map[string]string{"cluster/desk/probe_fill.go": probeFill, "probe.go": probeMain} {
+	for path, text := range texts {
 		var filled bytes.Buffer
 		if err := template.Must(template.New(path).Parse(text)).Execute(&filled, data); err != nil {
 			return err
@@ -83,7 +110,7 @@ func buildProbe(release Release, workDir, binary string) error {
 		}
 	}
 
-	return compileRelease(release.Commit, source, "probe.go", binary)
+	return compileRelease(release, source, probeMain, binary)
 }
 
 // recordTypes returns the names of the record types in a source tree.

@@ -5,9 +5,13 @@ package compat
 import (
 	"bytes"
 	"encoding/gob"
+	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
 	"reflect"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -22,39 +26,73 @@ type storedRecord struct {
 	Fields     []byte // gob-encoded, so fields are matched by name
 }
 
-// TestStoredRecords has each release store records of every type. The current code must read all
-// their fields, find them through every index, compute the same digest and convert them.
-func TestStoredRecords(t *testing.T) {
-	forEachRelease(t, func(t *testing.T, release Release, p probe) {
-		dir := t.TempDir()
-		var records []storedRecord
-		p.call(t, "store", dir, &records)
+// The contents of a Records archive.
+const (
+	storeDir    = "store"
+	recordsFile = "records.gob" // a []storedRecord
+)
 
-		s, err := store.Open(dir)
-		if err != nil {
+func TestWriteReleaseRecords(t *testing.T) {
+	Records.WriteMissing(t, repository, func(t *testing.T, release Release, dir string) {
+		if err := os.Mkdir(filepath.Join(dir, storeDir), 0o700); err != nil {
 			t.Fatal(err)
 		}
-		defer s.Close()
+		var records []storedRecord
+		storeProbe(t, release).call(t, "store", filepath.Join(dir, storeDir), &records)
 
-		err = s.View(t.Context(), func(src desk.ReadTx) error {
-			if got := desk.FeatureLevel(src); got != release.Level {
-				t.Errorf("feature level: got %d, want %d", got, release.Level)
-			}
-			compareRecords(t, src, records, renamedSince(release.Commit))
-			compareIndexes(t, src)
-			return compareDigest(src)
-		})
-		if err != nil {
-			t.Error(err)
-		}
+		// Each record repeats the description of its type, which compresses only if they are adjacent.
+		slices.SortStableFunc(records, func(a, b storedRecord) int { return strings.Compare(a.Table, b.Table) })
 
-		if err := raiseLevel(s); err != nil {
-			t.Errorf("raise the level: %v", err)
-		}
-		if err := s.View(t.Context(), compareDigest); err != nil {
-			t.Errorf("after raising the level: %v", err)
+		var encoded bytes.Buffer
+		err := gob.NewEncoder(&encoded).Encode(records)
+		if err := errors.Join(err, os.WriteFile(filepath.Join(dir, recordsFile), encoded.Bytes(), 0o600)); err != nil {
+			t.Fatal(err)
 		}
 	})
+}
+
+// TestStoredRecords opens a store in which a release has put records of every type. The current code
+// must read all their fields, find them through every index, compute the same digest and convert them.
+func TestStoredRecords(t *testing.T) {
+	for _, release := range Releases() {
+		t.Run(release.Version, func(t *testing.T) {
+			t.Parallel()
+			checkStoredRecords(t, release, Records.Extract(t, repository, release))
+		})
+	}
+}
+
+func checkStoredRecords(t *testing.T, release Release, dir string) {
+	var records []storedRecord
+	encoded, err := os.ReadFile(filepath.Join(dir, recordsFile))
+	if err := errors.Join(err, gob.NewDecoder(bytes.NewReader(encoded)).Decode(&records)); err != nil {
+		t.Fatal(err)
+	}
+
+	s, err := store.Open(filepath.Join(dir, storeDir))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer s.Close()
+
+	err = s.View(t.Context(), func(src desk.ReadTx) error {
+		if got := desk.FeatureLevel(src); got != release.Level {
+			t.Errorf("feature level: got %d, want %d", got, release.Level)
+		}
+		compareRecords(t, src, records, renamedSince(release))
+		compareIndexes(t, src)
+		return compareDigest(src)
+	})
+	if err != nil {
+		t.Error(err)
+	}
+
+	if err := raiseLevel(s); err != nil {
+		t.Errorf("raise the level: %v", err)
+	}
+	if err := s.View(t.Context(), compareDigest); err != nil {
+		t.Errorf("after raising the level: %v", err)
+	}
 }
 
 var compareUnexported = cmp.Exporter(func(reflect.Type) bool { return true })
@@ -114,8 +152,8 @@ func (n fieldNames) add(kind, field, was string) {
 }
 
 // renamedSince returns the fields that a release knows by other names.
-func renamedSince(commit string) fieldNames {
-	if commit == SixteenthRelease {
+func renamedSince(release Release) fieldNames {
+	if release.Level > Version("0.15.0").Level {
 		return fieldNames{}
 	}
 
@@ -165,7 +203,7 @@ func renamedSince(commit string) fieldNames {
 		"sendUndo":          {"BeforeContact": "Reach"},
 	}
 
-	if commit == FirstRelease || commit == SecondRelease {
+	if release.Level <= Version("0.2.0").Level {
 		names.add("Session", "FrontEnd", "Door")
 		names.add("MailAccount", "Version", "Edition")
 		names.add("MailSecret", "Version", "Edition")

@@ -14,6 +14,7 @@ import (
 
 	domain "refdesk/cluster/desk"
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/compat"
 )
 
 // oldDesk is a cluster that an earlier release has created. It has one open chat, whose
@@ -26,9 +27,9 @@ type oldDesk struct {
 	patron  *patron
 }
 
-func newOldDesk(t *testing.T, commit string, nodes int) *oldDesk {
+func newOldDesk(t *testing.T, from compat.Release, nodes int) *oldDesk {
 	t.Helper()
-	release := releaseBinary(t, commit)
+	release := releaseBinary(t, from)
 	current := binary(t)
 	g := newRig(t, nodes, release, false, nil, append(growableFlags(t, nodes), "--set", "clocks.patron_gone=1h")...)
 	d := &oldDesk{rig: g, t: t, release: release, current: current}

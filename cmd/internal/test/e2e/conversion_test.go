@@ -17,14 +17,15 @@ import (
 )
 
 // convertedReleases are the first and the last release whose desks are converted.
-var convertedReleases = map[string]string{"0.1.0": compat.FirstRelease, "0.15.0": compat.FifteenthRelease}
+var convertedReleases = []compat.Release{compat.FirstRelease(), compat.LastConverted()}
 
 // Phrases of the messages about a conversion.
 const (
 	unchangedPhrase = "Nothing has changed"
 	installedPhrase = "installed the converted database"
-	startOldPhrase  = "Start the old release or 0.16.0 once"
 )
+
+var startOldPhrase = "Start the old release or " + compat.LastRelease().Version + " once"
 
 // A desk that is stopped or killed under load loses no acknowledged message in its conversion.
 func TestConversionUnderLoad(t *testing.T) {
@@ -33,14 +34,14 @@ func TestConversionUnderLoad(t *testing.T) {
 	box := mailtest.StartDovecot(t)
 	server := mailtest.Loopback(mailtest.StartPostfix(t, box, "").MX)
 
-	for version, commit := range convertedReleases {
+	for _, release := range convertedReleases {
 		for _, nodes := range []int{1, 3} {
 			for _, how := range []string{"stopped", "killed"} {
-				name := fmt.Sprintf("%s-%d-%s", version, nodes, how)
+				name := fmt.Sprintf("%s-%d-%s", release.Version, nodes, how)
 				t.Run(name, func(t *testing.T) {
 					t.Parallel()
 					flags := append(mailFlags(server), growableFlags(t, nodes)...)
-					g := &mailRig{box: box, rig: newRig(t, nodes, releaseBinary(t, commit), false, nil, flags...)}
+					g := &mailRig{box: box, rig: newRig(t, nodes, releaseBinary(t, release), false, nil, flags...)}
 					convertUnderLoad(t, g, name, how == "killed")
 				})
 			}
@@ -109,10 +110,10 @@ func convertUnderLoad(t *testing.T, g *mailRig, patron string, kill bool) {
 func TestConversionOfDemoCluster(t *testing.T) {
 	testenv.Integration(t)
 	t.Parallel()
-	for version, commit := range convertedReleases {
-		t.Run(version, func(t *testing.T) {
+	for _, release := range convertedReleases {
+		t.Run(release.Version, func(t *testing.T) {
 			t.Parallel()
-			r := startProgram(t, releaseBinary(t, commit), 3, "--set", "clocks.patron_gone=1h")
+			r := startProgram(t, releaseBinary(t, release), 3, "--set", "clocks.patron_gone=1h")
 			operator := newWriter(t, r.desk, "ana", "", 0)
 			operator.signIn(t)
 			r.until("the department is online", func() error { return checkOnline(http.DefaultClient, r.Nodes[0].HTTP) })
@@ -145,13 +146,13 @@ func TestConversionRefused(t *testing.T) {
 		hold    bool
 	}{
 		{
-			name: "hold", hold: true, phrases: []string{"hold", "0.16.0"},
+			name: "hold", hold: true, phrases: []string{"hold", compat.LastRelease().Version},
 			prepare: func(d *oldDesk) { d.shutDown(0) },
 		},
 		{
-			name: "0.16.0 held at an older level", hold: true, phrases: []string{"hold"},
+			name: "last release held at an older level", hold: true, phrases: []string{"hold"},
 			prepare: func(d *oldDesk) {
-				d.release = releaseBinary(d.t, compat.LastRelease)
+				d.release = releaseBinary(d.t, compat.LastRelease())
 				d.rollBack()
 				d.shutDown(0)
 			},
@@ -181,7 +182,7 @@ func TestConversionRefused(t *testing.T) {
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			t.Parallel()
-			d := newOldDesk(t, compat.FifteenthRelease, 1)
+			d := newOldDesk(t, compat.LastConverted(), 1)
 			if tc.hold {
 				d.setHold(0, true)
 			}
@@ -204,7 +205,7 @@ func TestConversionRefused(t *testing.T) {
 func TestConversionWaits(t *testing.T) {
 	testenv.Integration(t)
 	t.Parallel()
-	d := newOldDesk(t, compat.FifteenthRelease, 3)
+	d := newOldDesk(t, compat.LastConverted(), 3)
 
 	t.Log("one node waits while the others serve")
 	d.restartWith(d.current, 0)
@@ -239,11 +240,16 @@ func TestConversionWaits(t *testing.T) {
 	d.upgrade()
 }
 
-// After kill -9, no command of a short tail was acknowledged, so a refusal loses nothing.
+// After kill -9, no command of a short tail was acknowledged, so a refusal loses nothing. That holds up
+// to 0.16.0, the last release that committed to its database before it acknowledged.
 func TestConversionAcceptsRefusalAfterKill(t *testing.T) {
 	testenv.Integration(t)
 	t.Parallel()
-	d := newOldDesk(t, compat.FirstRelease, 1)
+	forReleases(t, convertRefusalAfterKill, compat.FirstRelease(), compat.Version("0.16.0"))
+}
+
+func convertRefusalAfterKill(t *testing.T, release compat.Release) {
+	d := newOldDesk(t, release, 1)
 	d.kill(0)
 	d.appendTail(0, time.Millisecond, refusedRequest(), ticketRequest(), d.messageRequest("Hello?"))
 
@@ -259,7 +265,7 @@ func TestConversionAcceptsRefusalAfterKill(t *testing.T) {
 func TestJoinDeskOfLastRelease(t *testing.T) {
 	testenv.Integration(t)
 	t.Parallel()
-	d := newOldDesk(t, compat.LastRelease, 1)
+	d := newOldDesk(t, compat.LastRelease(), 1)
 	joiner := (&trial{rig: d.rig}).newcomer("late")
 	if output, err := testenv.Command(d.current, joiner.words...).CombinedOutput(); err != nil {
 		t.Fatalf("join: %v\n%s", err, output)
@@ -271,11 +277,11 @@ func TestJoinDeskOfLastRelease(t *testing.T) {
 	d.upgrade()
 }
 
-// The log of a young desk of 0.15.0 begins below Floor, so a newer node cannot replay it.
+// The log of a young desk of an older release begins below Floor, so a newer node cannot replay it.
 func TestJoinWaitsUntilYoungDeskIsUpgraded(t *testing.T) {
 	testenv.Integration(t)
 	t.Parallel()
-	d := newOldDesk(t, compat.FifteenthRelease, 1)
+	d := newOldDesk(t, compat.LastConverted(), 1)
 	joiner := (&trial{rig: d.rig}).newcomer("late")
 
 	output := &watched{want: "Waiting for an up-to-date copy", seen: make(chan struct{})}

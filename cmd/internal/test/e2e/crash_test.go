@@ -119,7 +119,7 @@ func TestKillAfterKeyRotation(t *testing.T) {
 func TestRollBackAfterKill(t *testing.T) {
 	testenv.Integration(t)
 	t.Parallel()
-	d := newOldDesk(t, compat.LastRelease, 1)
+	d := newOldDesk(t, compat.LastRelease(), 1)
 	d.setHold(0, true)
 	d.serveWith(d.current, 0)
 	d.crashAfter(false, d.post)

@@ -26,8 +26,8 @@ import (
 	"refdesk/cmd/internal/test/compat"
 )
 
-// TestFaultyConversion converts desks of 0.15.0 under failures. A desk is converted only once, so
-// these faults have no rounds. `make faults FAULTS=conversion` runs only them.
+// TestFaultyConversion converts desks of the release before the last under failures. A desk is converted
+// only once, so these faults have no rounds. `make faults FAULTS=conversion` runs only them.
 func TestFaultyConversion(t *testing.T) {
 	testenv.Integration(t)
 	if _, ok := selected(fault{name: "conversion"}, os.Getenv("REFDESK_FAULTS")); !ok {
@@ -74,7 +74,7 @@ func TestFaultyConversion(t *testing.T) {
 // oldDeskTemplate creates a desk once. The returned function starts it from that state for one
 // subtest at a time.
 func oldDeskTemplate(t *testing.T, nodes int) func(*testing.T) *oldDesk {
-	template := newOldDesk(t, compat.FifteenthRelease, nodes)
+	template := newOldDesk(t, compat.LastConverted(), nodes)
 	template.stopEach(template.shutDown)
 	reset := template.save()
 
@@ -470,10 +470,10 @@ func (d *oldDesk) upgradeDuringPromotion() {
 	d.upgrade()
 }
 
-// upgradeAfterMissedRaise upgrades a desk of 0.16.0 in which one node was down when the level rose
-// to 17. That node copies even though it is on hold.
+// upgradeAfterMissedRaise upgrades a desk of the last release in which one node was down when the level
+// rose to Floor. That node copies even though it is on hold.
 func (d *oldDesk) upgradeAfterMissedRaise() {
-	d.release = releaseBinary(d.t, compat.LastRelease)
+	d.release = releaseBinary(d.t, compat.LastRelease())
 	d.setHold(0, true)
 	d.rollBack()
 

@@ -11,9 +11,13 @@ import (
 	"refdesk/cmd/internal/test/compat"
 )
 
-func TestFilesImportedByLastReleaseAddNothingAfterUpgrade(t *testing.T) {
+func TestFilesImportedByEarlierReleaseAddNothingAfterUpgrade(t *testing.T) {
 	testenv.Integration(t)
 	t.Parallel()
+	forReleases(t, importBeforeAndAfterUpgrade, compat.LastConverted(), compat.LastRelease())
+}
+
+func importBeforeAndAfterUpgrade(t *testing.T, release compat.Release) {
 	imports := []struct{ command, file string }{
 		{"staff import", "Name,Email\nNoa Berg,noa@library.test\nUma Roy,uma@library.test\n"},
 		{"staff import", "Name\nJørgen Weiß\n"},
@@ -28,7 +32,7 @@ func TestFilesImportedByLastReleaseAddNothingAfterUpgrade(t *testing.T) {
 	}
 	addsNothing := regexp.MustCompile(`\b0 (imported|(people )?new, (0|\d+ (existing|already|known)))`)
 
-	r := startProgram(t, releaseBinary(t, compat.LastRelease), 1)
+	r := startProgram(t, releaseBinary(t, release), 1)
 	importAll := func(wantNothing bool) {
 		for _, i := range imports {
 			args := append(strings.Fields(i.command), writePlainFile(t, i.file), "--dir", r.data(0))

@@ -112,7 +112,7 @@ func (g *sweepRig) importSkipped(warning string) {
 func TestSweepAfterUpgradeAndFailover(t *testing.T) {
 	testenv.Integration(t)
 	t.Parallel()
-	g := newSweepRig(t, 3, releaseBinary(t, compat.LastRelease))
+	g := newSweepRig(t, 3, releaseBinary(t, compat.LastRelease()))
 	g.write("ann", "bob", "cy", "dee")
 	g.waitDone("ann bob cy dee")
 	g.erase(0, "ann")
@@ -129,7 +129,7 @@ func TestSweepAfterUpgradeAndFailover(t *testing.T) {
 	g.erase(0, "bob")
 	g.write("eve")
 	g.waitDone("cy dee eve")
-	g.waitListed(0, "desk done (except Sent)")
+	g.waitListed(0, "done")
 
 	t.Log("an erasure does not wait for the mailbox, and the next leader finishes it")
 	g.box.Stop()
@@ -143,7 +143,7 @@ func TestSweepAfterUpgradeAndFailover(t *testing.T) {
 	g.kill(leader)
 	g.box.Start()
 	g.waitDone("dee eve")
-	g.waitListed(survivor, "desk done (except Sent)")
+	g.waitListed(survivor, "done")
 }
 
 func TestSweepAfterCloneRestoreAndMove(t *testing.T) {

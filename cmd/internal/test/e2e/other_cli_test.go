@@ -57,61 +57,66 @@ func (c socketCLI) assertStatusAndBackup(r *runningDemo) {
 
 func TestOlderCLI(t *testing.T) {
 	t.Parallel()
-	for _, commit := range []string{compat.FirstRelease, compat.LastRelease} {
-		t.Run(commit[:7], func(t *testing.T) {
-			t.Parallel()
-			program := releaseBinary(t, commit)
-			r := start(t, 1)
-			older := socketCLI{t, program, r.data(0)}
-			current := socketCLI{t, r.program, r.data(0)}
-			older.assertStatusAndBackup(r)
+	forReleases(t, runOlderCLI, compat.FirstRelease(), compat.LastConverted(), compat.LastRelease())
+}
 
-			const refusal = "this refdesk program is older than the node"
-			current.assertSucceeds("", "dept", "add", "maps", "--name", "Map Room")
-			older.assertRefused(refusal, "dept", "set", "maps", "--name", "Atlases")
-			if commit != compat.FirstRelease { // which had no libraries
-				older.assertRefused(refusal, "library", "set", "north", "--departments", "maps")
-			}
-			older.assertRefused(refusal, "rota", "clear", "--department", "maps")
-			if commit == compat.LastRelease {
-				older.assertRefused("restart the node", "rota", "import", writePlainFile(t, "who,days,from,to\nana,mon,9,13\n"), "--dry-run")
-				older.assertRefused("restart the node", "replies", "import", writePlainFile(t, "name,text\ncoffee,Open.\n"))
-			}
-			older.assertSucceeds("Map Room", "dept", "list")
-		})
+func runOlderCLI(t *testing.T, release compat.Release) {
+	program := releaseBinary(t, release)
+	r := start(t, 1)
+	older := socketCLI{t, program, r.data(0)}
+	current := socketCLI{t, r.program, r.data(0)}
+	older.assertStatusAndBackup(r)
+
+	const refusal = "this refdesk program is older than the node"
+	current.assertSucceeds("", "dept", "add", "maps", "--name", "Map Room")
+	older.assertRefused(refusal, "dept", "set", "maps", "--name", "Atlases")
+	older.assertRefused(refusal, "rota", "clear", "--department", "maps")
+	if release != compat.FirstRelease() { // which had no libraries
+		older.assertRefused(refusal, "library", "set", "north", "--departments", "maps")
+		older.assertRefused("restart the node", "rota", "import", writePlainFile(t, "who,days,from,to\nana,mon,9,13\n"), "--dry-run")
+		older.assertRefused("restart the node", "replies", "import", writePlainFile(t, "name,text\ncoffee,Open.\n"))
 	}
+	older.assertSucceeds("Map Room", "dept", "list")
 }
 
 // Installing a package replaces the CLI, but does not restart the node.
 func TestOlderNode(t *testing.T) {
 	t.Parallel()
-	for _, commit := range []string{compat.FirstRelease, compat.FifteenthRelease, compat.LastRelease} {
-		t.Run(commit[:7], func(t *testing.T) {
-			t.Parallel()
-			r := startProgram(t, releaseBinary(t, commit), 1)
-			current := socketCLI{t, binary(t), r.data(0)}
-			current.assertStatusAndBackup(r)
+	forReleases(t, callOlderNode, compat.FirstRelease(), compat.Version("0.15.0"), compat.Version("0.16.0"), compat.LastRelease())
+}
 
-			table := filepath.Join(t.TempDir(), "replies.csv")
-			if err := os.WriteFile(table, []byte("name,text\ncoffee,The cafe is open.\n"), 0o600); err != nil {
-				t.Fatal(err)
-			}
+// callOlderNode expects a refusal of each command that has gained an argument since the release.
+func callOlderNode(t *testing.T, release compat.Release) {
+	r := startProgram(t, releaseBinary(t, release), 1)
+	current := socketCLI{t, binary(t), r.data(0)}
+	current.assertStatusAndBackup(r)
 
-			const refusal = "runs an older release"
-			if commit != compat.LastRelease {
-				current.assertRefused(refusal, "replies", "import", table, "--encoding", "macintosh")
-				current.assertRefused(refusal, "dept", "add", "enquiries", "--name", "Enquiries")
-				current.assertRefused(refusal, "dept", "set", "reference", "--name", "Enquiries")
-				if out, err := current.run("dept", "list"); err != nil || strings.Contains(out, "Enquiries") {
-					t.Errorf("dept list: got %q, %v; want the old name", out, err)
-				}
-				return
-			}
-
-			current.assertRefused("restart the node", "replies", "import", table, "--encoding", "macintosh", "--answer", "hidden=skip")
-			current.assertRefused("restart the node", "rota", "import", writePlainFile(t, "who,days,from,to\nana,mon,9,13\n"))
-			current.assertSucceeds("has no rota", "rota", "list")
-			current.assertSucceeds("Enquiries", "dept", "set", "reference", "--name", "Enquiries")
-		})
+	table := filepath.Join(t.TempDir(), "replies.csv")
+	if err := os.WriteFile(table, []byte("name,text\ncoffee,The cafe is open.\n"), 0o600); err != nil {
+		t.Fatal(err)
 	}
+
+	const refusal = "runs an older release"
+	if release.Level < 17 {
+		current.assertRefused(refusal, "replies", "import", table, "--encoding", "macintosh")
+		current.assertRefused(refusal, "dept", "add", "enquiries", "--name", "Enquiries")
+		current.assertRefused(refusal, "dept", "set", "reference", "--name", "Enquiries")
+		if out, err := current.run("dept", "list"); err != nil || strings.Contains(out, "Enquiries") {
+			t.Errorf("dept list: got %q, %v; want the old name", out, err)
+		}
+		return
+	}
+
+	current.assertSucceeds("Enquiries", "dept", "set", "reference", "--name", "Enquiries")
+	rota := writePlainFile(t, "who,days,from,to\nana,mon,9,13\n")
+	if release.Level < 18 {
+		current.assertRefused("restart the node", "replies", "import", table, "--encoding", "macintosh", "--answer", "hidden=skip")
+		current.assertRefused("restart the node", "rota", "import", rota)
+		current.assertSucceeds("has no rota", "rota", "list")
+		return
+	}
+
+	current.assertSucceeds("1 new", "replies", "import", table, "--encoding", "macintosh")
+	current.assertSucceeds("", "rota", "import", rota)
+	current.assertSucceeds("ana", "rota", "list")
 }

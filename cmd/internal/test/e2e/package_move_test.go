@@ -28,12 +28,9 @@ func TestPackageTakesOver(t *testing.T) {
 	if file == "" {
 		t.Skip("make package-test names the package")
 	}
-	if lacking := missingHistory(t); lacking != "" {
-		t.Skip("it takes " + lacking)
-	}
+	first := releaseBinary(t, compat.FirstRelease())
 	base := newDebian(t, "systemd-sysv")
-	first := releaseBinary(t, compat.FirstRelease)
-	manual, err := testenv.Command("git", "-C", moduleRoot, "show", compat.FirstRelease+":docs/operations.md").Output()
+	manual, err := testenv.Command("git", "-C", moduleRoot, "show", compat.FirstRelease().Commit+":docs/operations.md").Output()
 	unit := unitOfTheManual.FindSubmatch(manual)
 	if err != nil || unit == nil {
 		t.Fatalf("the first manual has no service: %v", err)
@@ -43,11 +40,8 @@ func TestPackageTakesOver(t *testing.T) {
 	t.Run("by the first manual", func(t *testing.T) { takesOver(t, boot(t, base), first, file, byHand) })
 	t.Run("in places of its own", func(t *testing.T) { takesOverElsewhere(t, boot(t, base), first, file, byHand) })
 	t.Run("interrupted", func(t *testing.T) { takesOverInParts(t, base, first, file, byHand) })
-	second := releaseBinary(t, compat.SecondRelease)
-	source, err := compat.Unpack(moduleRoot, compat.SecondRelease, t.TempDir())
-	if err != nil {
-		t.Fatal(err)
-	}
+	second := releaseBinary(t, compat.Version("0.2.0"))
+	source := compat.Source(t, moduleRoot, compat.Version("0.2.0"))
 	t.Run("from the second release without its package", func(t *testing.T) {
 		s := boot(t, base)
 		if out, err := testenv.Command(filepath.Join(source, "cmd/internal/packaging/install.sh"), second, "/usr/local", s.root).CombinedOutput(); err != nil {
@@ -63,10 +57,7 @@ func TestPackageTakesOver(t *testing.T) {
 	})
 	t.Run("from the second release", func(t *testing.T) { converts(t, boot(t, base), buildPackage(t, source), file) })
 	t.Run("from the last release", func(t *testing.T) {
-		source, err := compat.Unpack(moduleRoot, compat.LastRelease, t.TempDir())
-		if err != nil {
-			t.Fatal(err)
-		}
+		source := compat.Source(t, moduleRoot, compat.LastRelease())
 		upgrades(t, boot(t, base), buildPackage(t, source), file)
 	})
 }
@@ -219,7 +210,7 @@ func converts(t *testing.T, s system, before, file string) {
 
 // upgrades installs the package over that of the last release, and that one again.
 func upgrades(t *testing.T, s system, before, file string) {
-	held := fmt.Sprintf("feature level %d", lastReleaseLevel())
+	held := fmt.Sprintf("feature level %d", compat.LastRelease().Level)
 	s.install(before)
 	s.runLine("", "refdesk init /var/lib/refdesk && systemctl enable --now refdesk")
 	s.until(held, "refdesk status")

@@ -13,12 +13,6 @@ import (
 	"refdesk/cmd/internal/test/compat"
 )
 
-// lastReleaseLevel is the lowest feature level from which a desk upgrades without a conversion.
-func lastReleaseLevel() uint64 {
-	releases := compat.Releases()
-	return releases[len(releases)-1].Level
-}
-
 // fakeMachine is a directory that the packaging scripts take for the root of a machine. Its refdesk
 // and its system commands are fakes.
 type fakeMachine struct {
@@ -86,7 +80,7 @@ func (m fakeMachine) run(script string, args ...string) (string, error) {
 }
 
 func TestInstallAdviceDependsOnLevel(t *testing.T) {
-	floor := lastReleaseLevel()
+	floor := compat.LastRelease().Level
 	for _, tc := range []struct {
 		level                     uint64
 		customUnit                bool
@@ -116,7 +110,7 @@ func TestInstallAdviceDependsOnLevel(t *testing.T) {
 }
 
 func TestMoveRefusesHoldBeforeConversion(t *testing.T) {
-	floor := lastReleaseLevel()
+	floor := compat.LastRelease().Level
 	for _, tc := range []struct {
 		level         uint64
 		file, content string
@@ -141,7 +135,7 @@ func TestMoveRefusesHoldBeforeConversion(t *testing.T) {
 }
 
 func TestMoveBackIsRefused(t *testing.T) {
-	m := newFakeMachine(t, lastReleaseLevel())
+	m := newFakeMachine(t, compat.LastRelease().Level)
 	m.addCustomUnit()
 	out, err := m.run("usr/lib/refdesk/move", "back")
 	if err == nil || !strings.Contains(out, "unknown argument back") || m.exists("stopped") {

@@ -23,19 +23,16 @@ func TestPackageUpgrades(t *testing.T) {
 	if file == "" {
 		t.Skip("make package-test names the package")
 	}
-	if lacking := missingHistory(t); lacking != "" {
-		t.Skip("it takes " + lacking)
-	}
 
-	for _, commit := range []string{compat.FirstRelease, compat.LastRelease} {
-		t.Run(commit[:7], func(t *testing.T) { upgradeNodesWithPackage(t, commit, file) })
+	for _, release := range []compat.Release{compat.FirstRelease(), compat.LastRelease()} {
+		t.Run(release.Version, func(t *testing.T) { upgradeNodesWithPackage(t, release, file) })
 	}
 }
 
-func upgradeNodesWithPackage(t *testing.T, commit, file string) {
+func upgradeNodesWithPackage(t *testing.T, release compat.Release, file string) {
 	root := t.TempDir()
 	program := filepath.Join(root, "usr/bin/refdesk")
-	before, err := os.ReadFile(releaseBinary(t, commit))
+	before, err := os.ReadFile(releaseBinary(t, release))
 	if err == nil {
 		err = errors.Join(os.MkdirAll(filepath.Dir(program), 0o700), os.WriteFile(program, before, 0o700))
 	}
@@ -53,7 +50,7 @@ func upgradeNodesWithPackage(t *testing.T, commit, file string) {
 		t.Fatalf("unpack the package: %v, %s", err, out)
 	}
 	l.waitForAcks(r, chats)
-	rolling := commit == compat.LastRelease
+	rolling := release == compat.LastRelease()
 	for i, n := range r.Nodes {
 		if err := syscall.Kill(n.PID, syscall.SIGTERM); err != nil {
 			t.Fatal(err)

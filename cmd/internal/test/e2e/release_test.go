@@ -14,117 +14,203 @@ import (
 
 	domain "refdesk/cluster/desk"
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/test/compat"
 	"refdesk/gateway/web/webtest"
 )
+
+// releaseBinary returns the path of the cached refdesk binary of an earlier release. It skips the test
+// if the release is left to `make test-releases`.
+func releaseBinary(t testing.TB, release compat.Release) string {
+	t.Helper()
+	testenv.Integration(t)
+	return compat.Binary(t, moduleRoot, release)
+}
+
+// forReleases runs test as a parallel subtest for each distinct release.
+func forReleases(t *testing.T, test func(*testing.T, compat.Release), releases ...compat.Release) {
+	for _, release := range compat.Releases() {
+		if slices.Contains(releases, release) {
+			t.Run(release.Version, func(t *testing.T) {
+				t.Parallel()
+				test(t, release)
+			})
+		}
+	}
+}
 
 // Upgrading from each release preserves open chats, files, tickets and sessions. The release's
 // backup still verifies and restores.
 func TestUpgradeFromRelease(t *testing.T) {
 	t.Parallel()
 	testenv.Integration(t)
-	for _, release := range compat.Releases() {
-		t.Run(release.Commit[:7], func(t *testing.T) {
-			t.Parallel()
-			r := startProgram(t, releaseBinary(t, release.Commit), 1)
-			first := r.Nodes[0]
-			phone := newWriter(t, r.desk, "ana", "1", 0)
-			phone.signIn(t)
-			r.until("the department is online", func() error { return checkOnline(http.DefaultClient, first.HTTP) })
-			p := newPatron([]string{first.HTTP}, 0)
-			answers := func(text string) {
-				t.Helper()
-				if err := phone.post(t.Context(), phone.chat, text); err != nil {
-					t.Fatal(err)
-				}
-			}
-			if err := p.open(t.Context(), "reference", "What is this mountain?"); err != nil {
-				t.Fatal(err)
-			}
-			phone.chat = "c" + p.chat + "@" + r.ChatDomain
-			if err := phone.post(t.Context(), "desk@"+r.ChatDomain, p.chat); err != nil {
-				t.Fatal(err)
-			}
-			phone.acked = nil
-			answers("Which one do you mean?")
-			s, picture := newWebClient(t), webtest.Picture(100)
-			s.upload(r, first.HTTP+"/api/v1/chats/"+p.chat+"/files", p.opening["token"], "f1", "mountain.png", picture)
-			if err := smtp.SendMail(r.SMTP, nil, "ada@patron.test", []string{"help@localhost"}, []byte(mailWith("ada@patron.test", "gryphon"))); err != nil {
-				t.Fatal(err)
-			}
-			s.signIn(first, r.operator(t, "ana"))
-			hasTicket := func() error {
-				if page := s.get(nodeURL(r.Nodes[0], "staff.localhost", "/tickets")); !bytes.Contains(page, []byte("Scores for gryphons")) {
-					return fmt.Errorf("the tickets are %.500s", page)
-				}
-				return nil
-			}
-			r.until("the mail is a ticket", hasTicket)
-			saved := filepath.Join(t.TempDir(), "saved")
-			if out, err := testenv.Command(r.program, "backup", saved, "--dir", r.data(0)).CombinedOutput(); err != nil {
-				t.Fatalf("backup: %v, %s", err, out)
-			}
+	forReleases(t, upgradeRunningDesk, compat.Releases()...)
+}
 
-			backedUp := *p
-			answersBackedUp := phone.acked
+func upgradeRunningDesk(t *testing.T, release compat.Release) {
+	d := fillDesk(t, startProgram(t, releaseBinary(t, release), 1))
+	saved := filepath.Join(t.TempDir(), "saved")
+	d.backUp(saved)
+	backedUp := d.chat()
 
-			phone.close() // or the node would wait for it to say goodbye
-			r.stop()
-			r.program = binary(t)
-			r.restart(0)
-			if err := p.post(t.Context(), "The one in the picture."); err != nil {
-				t.Fatal(err)
-			}
-			answers("That is Ben Nevis.")
-			r.until("the desk has the level of this program", func() error {
-				if level := r.status(0).Nodes[0].Level; level != domain.Level {
-					return fmt.Errorf("it has %d", level)
-				}
-				return nil
-			})
-			if err := hasTicket(); err != nil {
-				t.Error(err)
-			}
-			whole := func(url string, p *patron, answers []string) {
-				t.Helper()
-				events, err := p.history(t.Context(), url)
-				if err != nil {
-					t.Fatal(err)
-				}
-				wrong := append(checkHistory(p.acked, events), checkAnswers(answers, events)...)
-				if !slices.ContainsFunc(events, func(e event) bool { return e.Kind == "file" }) {
-					wrong = append(wrong, "the file is missing")
-				}
-				for _, e := range events {
-					if e.Kind == "file" && !bytes.Equal(s.get(e.File), picture) {
-						wrong = append(wrong, "the file has other bytes")
-					}
-				}
-				if len(wrong) > 0 {
-					t.Errorf("the chat at %s: %s", url, strings.Join(wrong, "; "))
-				}
-			}
-			whole(r.Nodes[0].HTTP, p, phone.acked)
-			key := filepath.Join(r.data(0), "desk.key")
-			assertVerifies(t, "--dir", r.data(0))
-			assertVerifies(t, saved, "--key", key)
+	d.phone.close() // or the node would wait for it to say goodbye
+	d.stop()
+	d.program = binary(t)
+	d.restart(0)
+	mustSucceed(t, d.patron.post(t.Context(), "The one in the picture."))
+	mustSucceed(t, d.phone.post(t.Context(), d.phone.chat, "That is Ben Nevis."))
 
-			url, home := restored(t, r, saved, key)
-			whole(url, &backedUp, answersBackedUp)
-			assertVerifies(t, "--dir", home)
+	d.waitLevel(domain.Level)
+	if err := checkListsTicket(d.runningDemo, d.staff, "gryphon"); err != nil {
+		t.Error(err)
+	}
+	assertUpgradedData(t, d.runningDemo, release, d.chat(), saved, backedUp)
+}
 
-			again := filepath.Join(t.TempDir(), "again")
-			if code, out, errs := refdesk(t, "backup", again, "--dir", r.data(0)); code != 0 {
-				t.Fatalf("backup: exit %d, %s%s", code, out, errs)
-			}
-			assertVerifies(t, again, "--key", key)
+// usedDesk is a demo with a ticket and an open chat, and the clients that are signed in to it.
+type usedDesk struct {
+	*runningDemo
+	patron  *patron
+	phone   *writer
+	staff   *webClient
+	picture []byte
+}
 
-			// Once upgraded, the desks of all releases have the same kind of backup.
-			if release.Commit == compat.FirstRelease || release.Commit == compat.LastRelease {
-				url, home := restored(t, r, again, key)
-				whole(url, p, phone.acked)
-				assertVerifies(t, "--dir", home)
-			}
-		})
+// fillDesk gives a new demo a ticket and a chat with a picture.
+func fillDesk(t *testing.T, r *runningDemo) *usedDesk {
+	t.Helper()
+	first := r.Nodes[0]
+	d := &usedDesk{
+		runningDemo: r,
+		patron:      newPatron([]string{first.HTTP}, 0),
+		phone:       newWriter(t, r.desk, "ana", "1", 0),
+		staff:       newWebClient(t),
+		picture:     webtest.Picture(100),
+	}
+
+	d.phone.signIn(t)
+	r.until("the department is online", func() error { return checkOnline(http.DefaultClient, first.HTTP) })
+	mustSucceed(t, d.patron.open(t.Context(), "reference", "What is this mountain?"))
+
+	d.phone.chat = "c" + d.patron.chat + "@" + r.ChatDomain
+	mustSucceed(t, d.phone.post(t.Context(), "desk@"+r.ChatDomain, d.patron.chat))
+	d.phone.acked = nil
+	mustSucceed(t, d.phone.post(t.Context(), d.phone.chat, "Which one do you mean?"))
+	d.staff.upload(r, first.HTTP+"/api/v1/chats/"+d.patron.chat+"/files", d.patron.opening["token"], "f1", "mountain.png", d.picture)
+
+	d.staff.signIn(first, r.operator(t, "ana"))
+	emailTicket(t, r, d.staff, "gryphon")
+	return d
+}
+
+// backUp makes a backup with the demo's own program.
+func (d *usedDesk) backUp(to string) {
+	d.t.Helper()
+	if out, err := testenv.Command(d.program, "backup", to, "--dir", d.data(0)).CombinedOutput(); err != nil {
+		d.t.Fatalf("backup: %v, %s", err, out)
+	}
+}
+
+// emailTicket sends an email about a word, and waits until it is a ticket.
+func emailTicket(t *testing.T, r *runningDemo, staff *webClient, word string) {
+	t.Helper()
+	const from = "ada@patron.test"
+	mustSucceed(t, smtp.SendMail(r.SMTP, nil, from, []string{"help@localhost"}, []byte(mailWith(from, word))))
+	r.until("the email is a ticket", func() error { return checkListsTicket(r, staff, word) })
+}
+
+func checkListsTicket(r *runningDemo, staff *webClient, word string) error {
+	subject := "Scores for " + word + "s"
+	if page := staff.get(nodeURL(r.Nodes[0], "staff.localhost", "/tickets")); !bytes.Contains(page, []byte(subject)) {
+		return fmt.Errorf("got tickets %.500s, want %q among them", page, subject)
+	}
+	return nil
+}
+
+func (r *runningDemo) waitLevel(want uint64) {
+	r.t.Helper()
+	r.until(fmt.Sprint("the desk has level ", want), func() error {
+		var s state
+		err := ctl.Call(r.t.Context(), r.data(0), "status", nil, &s)
+		if err == nil && s.Level != want {
+			return fmt.Errorf("it has %d", s.Level)
+		}
+		return err
+	})
+}
+
+// ackedChat is what a desk has acknowledged of a chat. Committed archives contain it as JSON.
+type ackedChat struct {
+	Number   string
+	Token    string
+	Messages []ackedMessage // the patron's
+	Answers  []string
+	Picture  []byte
+}
+
+type ackedMessage struct {
+	ID, Text string
+	Seq      uint64
+}
+
+func (d *usedDesk) chat() ackedChat {
+	c := ackedChat{Number: d.patron.chat, Token: d.patron.opening["token"], Answers: slices.Clone(d.phone.acked), Picture: d.picture}
+	for _, a := range d.patron.acked {
+		c.Messages = append(c.Messages, ackedMessage{a.id, a.text, a.seq})
+	}
+	return c
+}
+
+// assertServedBy checks that the patron can read the whole chat at a node's URL.
+func (c ackedChat) assertServedBy(t *testing.T, url string) {
+	t.Helper()
+	p := newPatron([]string{url}, 0)
+	p.chat = c.Number
+	p.opening = map[string]string{"token": c.Token}
+	for _, m := range c.Messages {
+		p.acked = append(p.acked, ack{id: m.ID, text: m.Text, seq: m.Seq})
+	}
+
+	events, err := p.history(t.Context(), url)
+	mustSucceed(t, err)
+
+	wrong := append(checkHistory(p.acked, events), checkAnswers(c.Answers, events)...)
+	if !slices.ContainsFunc(events, func(e event) bool { return e.Kind == "file" }) {
+		wrong = append(wrong, "the file is missing")
+	}
+	for _, e := range events {
+		if e.Kind == "file" && !bytes.Equal(newWebClient(t).get(e.File), c.Picture) {
+			wrong = append(wrong, "the file has other bytes")
+		}
+	}
+	if len(wrong) > 0 {
+		t.Errorf("the chat at %s: %s", url, strings.Join(wrong, "; "))
+	}
+}
+
+// assertUpgradedData checks an upgraded desk that has chat, the release's backup in saved that has
+// backedUp, and a new backup.
+func assertUpgradedData(t *testing.T, r *runningDemo, release compat.Release, chat ackedChat, saved string, backedUp ackedChat) {
+	t.Helper()
+	key := filepath.Join(r.data(0), "desk.key")
+	assertRestores := func(backup string, want ackedChat) {
+		t.Helper()
+		url, home := restored(t, r, backup, key)
+		want.assertServedBy(t, url)
+		assertVerifies(t, "--dir", home)
+	}
+
+	chat.assertServedBy(t, r.Nodes[0].HTTP)
+	assertVerifies(t, "--dir", r.data(0))
+	assertVerifies(t, saved, "--key", key)
+	assertRestores(saved, backedUp)
+
+	again := filepath.Join(t.TempDir(), "again")
+	r.mustRun("backup", again, "--dir", r.data(0))
+	assertVerifies(t, again, "--key", key)
+
+	// Once upgraded, the desks of all releases have the same kind of backup.
+	if release == compat.FirstRelease() || release == compat.LastRelease() {
+		assertRestores(again, chat)
 	}
 }

@@ -73,7 +73,7 @@ func assertLevel16Samples(t *testing.T, r *runningDemo, want level16Samples) {
 // A sample demo of 0.14.0 is refused while it is on hold. Once converted, it gets the newer sample data.
 func TestDemoSampleDataAfterUpgrade(t *testing.T) {
 	t.Parallel()
-	r := startProgram(t, releaseBinary(t, compat.FourteenthRelease), 1, "--time-zone", "UTC", "--sample-data")
+	r := startProgram(t, releaseBinary(t, compat.Version("0.14.0")), 1, "--time-zone", "UTC", "--sample-data")
 	reopen := func() {
 		r.stop()
 		r.launch()

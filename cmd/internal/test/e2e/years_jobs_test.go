@@ -26,7 +26,7 @@ func BenchmarkYearsJobs(b *testing.B) {
 	}
 
 	b.Run("release", func(b *testing.B) {
-		program, err := compat.Build(moduleRoot, compat.LastRelease)
+		program, err := compat.BuildLastRelease(moduleRoot)
 		if err != nil {
 			b.Fatal(err)
 		}
