@@ -128,6 +128,9 @@ func packFile(w *tar.Writer, files fs.FS, name string) error {
 		header.Typeflag = tar.TypeDir
 		return w.WriteHeader(header)
 	}
+	if info.Mode().Type() == fs.ModeSocket { // the first releases left their admin socket behind
+		return nil
+	}
 	if !info.Mode().IsRegular() {
 		return errors.New("it is not a regular file")
 	}
