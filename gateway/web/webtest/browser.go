@@ -384,27 +384,9 @@ func Axe(t testing.TB) string {
 	t.Helper()
 	testenv.Integration(t)
 
-	axe, err := os.ReadFile(filepath.Join(Root(t), "gateway/web/ui/node_modules/axe-core/axe.min.js"))
+	axe, err := os.ReadFile(filepath.Join(testenv.Root(t), "gateway/web/ui/node_modules/axe-core/axe.min.js"))
 	if err != nil {
 		testenv.SkipMissing(t, "axe-core is not installed: npm ci in gateway/web/ui")
 	}
 	return string(axe)
-}
-
-// Root returns the repository's root directory.
-func Root(t testing.TB) string {
-	t.Helper()
-	dir, err := filepath.Abs(".") // the test's package directory
-	if err != nil {
-		t.Fatal(err)
-	}
-
-	for at := dir; filepath.Dir(at) != at; at = filepath.Dir(at) {
-		if _, err := os.Stat(filepath.Join(at, "go.mod")); err == nil {
-			return at
-		}
-	}
-
-	t.Fatalf("%s lies in no module", dir)
-	return ""
 }

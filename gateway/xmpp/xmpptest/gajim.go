@@ -51,10 +51,10 @@ func StartGajim(tb testing.TB, login Login) *Gajim {
 		"plugins": {"desk": fields{"active": true}}, "workspaces": {"desk": fields{"name": "Desk"}},
 		"soundevents": {}, "status_presets": {}, "proxies": {},
 	} {
-		g.exec(settings, "INSERT INTO settings VALUES (?, ?)", name, toJSON(tb, value))
+		g.exec(settings, "INSERT INTO settings VALUES (?, ?)", name, ToJSON(tb, value))
 	}
 
-	g.exec(settings, "INSERT INTO account_settings VALUES (?, ?)", "desk", toJSON(tb, fields{
+	g.exec(settings, "INSERT INTO account_settings VALUES (?, ?)", "desk", ToJSON(tb, fields{
 		"account": fields{
 			"active": true, "name": login.user(), "hostname": login.domain(), "password": login.Password,
 			"resource": "gajim", "account_label": login.JID,

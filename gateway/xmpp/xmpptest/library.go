@@ -15,7 +15,6 @@ import (
 	"time"
 
 	"refdesk/cluster/lib/testenv"
-	"refdesk/gateway/web/webtest"
 )
 
 // The configuration of a Library server.
@@ -137,7 +136,7 @@ modules:
 // Documented returns the nth code block (from 0) in the given language from docs/operations/xmpp-server.md.
 func Documented(tb testing.TB, language string, n int) string {
 	tb.Helper()
-	text := readFile(tb, filepath.Join(webtest.Root(tb), "docs/operations/xmpp-server.md"))
+	text := readFile(tb, filepath.Join(testenv.Root(tb), "docs/operations/xmpp-server.md"))
 	parts := strings.Split(text, "```"+language+"\n")
 	n++
 	if len(parts) <= n {

@@ -9,7 +9,6 @@ import (
 	"testing"
 
 	"refdesk/cluster/lib/testenv"
-	"refdesk/gateway/web/webtest"
 )
 
 // npmDir holds the npm clients, relative to the repository root. make e2e-clients installs them.
@@ -25,7 +24,7 @@ func StartXMPPJS(tb testing.TB, login Login) *Scripted {
 // StartXMPPJSDirect is like StartXMPPJS, but login.Addr is a direct TLS listener.
 func StartXMPPJSDirect(tb testing.TB, login Login) *Scripted {
 	tb.Helper()
-	return startNode(tb, "xmppjs.js", login, "xmpps://"+login.namedAddr(tb))
+	return startNode(tb, "xmppjs.js", login, "xmpps://"+login.NamedAddr(tb))
 }
 
 // StartXMPPJSWeb is like StartXMPPJS, but uses a WebSocket to the HTTPS listener at login.Addr.
@@ -48,21 +47,29 @@ func StartStanza(tb testing.TB, login Login) *Scripted {
 
 func (l Login) webSocket(tb testing.TB) string {
 	tb.Helper()
-	return "wss://" + l.namedAddr(tb) + "/xmpp-websocket"
+	return "wss://" + l.NamedAddr(tb) + "/xmpp-websocket"
 }
 
-// namedAddr returns Addr with the host name from the certificate. A demo desk's domain resolves to
+// NamedAddr returns Addr with the host name from the certificate. A demo desk's domain resolves to
 // loopback.
-func (l Login) namedAddr(tb testing.TB) string {
+func (l Login) NamedAddr(tb testing.TB) string {
 	tb.Helper()
 	_, port := l.hostPort(tb)
 	return net.JoinHostPort(cmp.Or(l.Host, l.domain()), port)
 }
 
+// NodeModule returns a path below the npm clients' node_modules. It skips the test if that is missing.
+func NodeModule(tb testing.TB, name string) string {
+	tb.Helper()
+	path := filepath.Join(testenv.Root(tb), npmDir, "node_modules", name)
+	requireInstalled(tb, name, exists(path))
+	return path
+}
+
 func startNode(tb testing.TB, script string, login Login, address string) *Scripted {
 	tb.Helper()
 	node := requireProgram(tb, "node")
-	dir := filepath.Join(webtest.Root(tb), npmDir)
+	dir := filepath.Join(testenv.Root(tb), npmDir)
 	requireInstalled(tb, npmDir+"/node_modules", exists(filepath.Join(dir, "node_modules")))
 	cmd := testenv.Command(node, filepath.Join(dir, script), login.JID, login.Password, address)
 	cmd.Env = []string{"HOME=" + tb.TempDir(), "PATH=/usr/bin:/bin", "NODE_EXTRA_CA_CERTS=" + login.CA}

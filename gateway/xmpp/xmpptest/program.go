@@ -47,7 +47,8 @@ func check(tb testing.TB, err error) {
 	}
 }
 
-func toJSON(tb testing.TB, value any) string {
+// ToJSON encodes a value for a script.
+func ToJSON(tb testing.TB, value any) string {
 	tb.Helper()
 	text, err := json.Marshal(value)
 	check(tb, err)

@@ -19,6 +19,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // The CLI manages departments, settings, staff, webhooks and FAQs on a running desk.
@@ -32,7 +33,7 @@ func TestAdministration(t *testing.T) {
 	}
 	says := func(want string, args ...string) string {
 		t.Helper()
-		code, out, errs := refdesk(t, append(args, "--dir", data)...)
+		code, out, errs := demotest.Run(t, append(args, "--dir", data)...)
 		if code != 0 || !strings.Contains(out, want) {
 			t.Fatalf("refdesk %q: exit %d, %q, %q; want %q", args, code, out, errs, want)
 		}
@@ -40,7 +41,7 @@ func TestAdministration(t *testing.T) {
 	}
 	refuses := func(want string, code int, args ...string) {
 		t.Helper()
-		got, out, errs := refdesk(t, append(args, "--dir", data)...)
+		got, out, errs := demotest.Run(t, append(args, "--dir", data)...)
 		if got != code || out != "" || !strings.Contains(errs, want) || sentence(errs) != "" {
 			t.Errorf("refdesk %q: exit %d, %q, %q; want %d and %q", args, got, out, errs, code, want)
 		}
@@ -54,7 +55,7 @@ func TestAdministration(t *testing.T) {
 	says("mon 9:00-17:00, sun 01:00-04:00", "dept", "set", "maps", "--hours", "mon 9-17, sun 1:00-4:00")
 	refuses("1pm-4pm", 2, "dept", "set", "maps", "--hours", "sat-sun 1:00-4:00")
 	for hours, warns := range map[string]bool{"mon 8-9": true, "sun 1-5pm": false, "sat 22-2": false, "mon 9-5pm": false, "always": false} {
-		if code, _, errs := refdesk(t, "dept", "set", "maps", "--hours", hours, "--dir", data); code != 0 || strings.Contains(errs, "If you meant") != warns {
+		if code, _, errs := demotest.Run(t, "dept", "set", "maps", "--hours", hours, "--dir", data); code != 0 || strings.Contains(errs, "If you meant") != warns {
 			t.Errorf("--hours %q: exit %d, %q", hours, code, errs)
 		}
 	}
@@ -72,7 +73,7 @@ func TestAdministration(t *testing.T) {
 	}
 	warns := func(want string, args ...string) {
 		t.Helper()
-		if code, _, errs := refdesk(t, append(args, "--dir", r.Dir)...); code != 0 || !strings.Contains(errs, want) { // the demo's own directory will do
+		if code, _, errs := demotest.Run(t, append(args, "--dir", r.Dir)...); code != 0 || !strings.Contains(errs, want) { // the demo's own directory will do
 			t.Errorf("refdesk %q: exit %d, %q; want %q", args, code, errs, want)
 		}
 	}
@@ -127,7 +128,7 @@ func TestAdministration(t *testing.T) {
 	if err := os.WriteFile(table, []byte("Question,Answer\nDeep?,"+strings.Repeat(">", 1500)+"a\nKites?,Yes.\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	_, summary, report := refdesk(t, "faq", "import", table, "--dir", data)
+	_, summary, report := demotest.Run(t, "faq", "import", table, "--dir", data)
 	if !strings.Contains(summary, "1 new, 0 changed") || !strings.Contains(report, "«Deep?»: the formatting is too complex") {
 		t.Errorf("got %q and %q, want one row imported and one reported", summary, report)
 	}
@@ -163,7 +164,7 @@ func TestRawEmailIsPreserved(t *testing.T) {
 	t.Parallel()
 	r := start(t, 1)
 	staff := startBrowser(t, r.Staff)
-	staff.signIn(r.operator(t, "ana"))
+	staff.signIn(r.Operator(t, "ana"))
 	whole := "From: Alice <alice@patron.test>\r\nTo: help@localhost\r\nSubject: A scan\r\nMessage-ID: <scan@patron.test>\r\nDate: Wed, 25 Nov 2026 09:00:00 +0000\r\n" +
 		"MIME-Version: 1.0\r\nContent-Type: multipart/mixed; boundary=b\r\n\r\n--b\r\nContent-Type: text/plain\r\n\r\nHere it is.\r\n" +
 		"--b\r\nContent-Type: image/png\r\nContent-Disposition: attachment; filename=\"map.png\"\r\nContent-Transfer-Encoding: base64\r\n\r\niVBORw0KGgo=\r\n--b--\r\n"
@@ -174,7 +175,7 @@ func TestRawEmailIsPreserved(t *testing.T) {
 			t.Fatal(err)
 		}
 		number := strconv.Itoa(i + 1)
-		r.until("ticket "+number, func() error {
+		r.Until("ticket "+number, func() error {
 			staff.Do(chromedp.Navigate(r.Staff + "/tickets/" + number))
 			if !strings.Contains(staff.try(`document.body.innerHTML`), "Show original email") {
 				return errors.New("not yet")

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
@@ -35,20 +36,20 @@ func TestAlert(t *testing.T) {
 	}))
 	defer srv.Close()
 	r := start(t, 3, "--set", `alarm.targets=["#reference webhook `+srv.URL+`/alarm", "#maps webhook `+srv.URL+`/maps"]`, "--set", "clocks.claim_deadline=2s")
-	_ = xmpptest.StartSlixmpp(t, r.login("ben", 0))
-	r.until("the department is online", func() error { return checkOnline(http.DefaultClient, r.Nodes[0].HTTP) })
+	_ = xmpptest.StartSlixmpp(t, r.Login("ben", 0))
+	r.Until("the department is online", func() error { return demotest.CheckOnline(http.DefaultClient, r.Nodes[0].HTTP) })
 	for n := range 2 {
-		p := newPatron([]string{r.Nodes[n].HTTP}, n)
-		if err := p.open(t.Context(), "reference", "something private"); err != nil {
+		p := demotest.NewPatron([]string{r.Nodes[n].HTTP}, n)
+		if err := p.Open(t.Context(), "reference", "something private"); err != nil {
 			t.Fatal(err)
 		}
 		select {
 		case h := <-waitMessage:
-			if p.chat != strconv.FormatUint(h.Chat, 10) || h.Department != "reference" || h.Waited < 2 || strings.Contains(h.Text, "private") || !strings.HasSuffix(h.Text, "/chats/"+p.chat) {
-				t.Errorf("chat %s: the hook got %+v", p.chat, h)
+			if p.Chat != strconv.FormatUint(h.Chat, 10) || h.Department != "reference" || h.Waited < 2 || strings.Contains(h.Text, "private") || !strings.HasSuffix(h.Text, "/chats/"+p.Chat) {
+				t.Errorf("chat %s: the hook got %+v", p.Chat, h)
 			}
 		case <-time.After(timeout):
-			t.Fatalf("nobody is told of chat %s", p.chat)
+			t.Fatalf("nobody is told of chat %s", p.Chat)
 		}
 	}
 }

@@ -15,7 +15,7 @@ func TestAnnualSummaryAfterMigration(t *testing.T) {
 	t.Parallel()
 	r := start(t, 1)
 	lena := newWebClient(t)
-	lena.signIn(r.Nodes[0], r.operator(t, "lena"))
+	lena.signIn(r.Nodes[0], r.Operator(t, "lena"))
 	runOnFirstNode(t, r, "dept", "field", "reference", "--read-scale")
 
 	for _, export := range [][2]string{

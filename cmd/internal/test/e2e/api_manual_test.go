@@ -18,6 +18,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
@@ -50,14 +51,14 @@ func TestAPIManualExamples(t *testing.T) {
 	testenv.Integration(t)
 	t.Parallel()
 	r := start(t, 1)
-	_ = xmpptest.StartSlixmpp(t, r.login("ben", 0))
-	r.until("the department is online", func() error { return checkOnline(http.DefaultClient, r.Nodes[0].HTTP) })
+	_ = xmpptest.StartSlixmpp(t, r.Login("ben", 0))
+	r.Until("the department is online", func() error { return demotest.CheckOnline(http.DefaultClient, r.Nodes[0].HTTP) })
 
 	home := t.TempDir()
 	node := filepath.Join(r.Dir, r.Nodes[0].ID)
 	err := errors.Join(
 		os.Mkdir(filepath.Join(home, "bin"), 0o700),
-		os.Symlink(binary(t), filepath.Join(home, "bin/refdesk")),
+		os.Symlink(demotest.Binary(t), filepath.Join(home, "bin/refdesk")),
 		os.Symlink(filepath.Join(node, "data"), filepath.Join(home, "data")),
 		os.WriteFile(filepath.Join(home, ".curlrc"), []byte("fail-with-body\nsilent\nshow-error\nmax-time = 60\n"), 0o600),
 	)
@@ -141,7 +142,7 @@ func TestAPIManualForm(t *testing.T) {
 // statsAddress has the admin make an address for the statistics, and returns its path.
 func statsAddress(t *testing.T, r *runningDemo) string {
 	t.Helper()
-	var saved struct{ Admin operator }
+	var saved struct{ Admin demotest.Operator }
 	data, err := os.ReadFile(filepath.Join(r.Dir, "demo.json"))
 	if err := errors.Join(err, json.Unmarshal(data, &saved)); err != nil {
 		t.Fatal(err)

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // scriptedDesk is a desk that docs/examples/provision.sh sets up.
@@ -22,7 +23,7 @@ type scriptedDesk struct {
 func newScriptedDesk(t *testing.T) scriptedDesk {
 	d := scriptedDesk{t: t, dir: filepath.Join(t.TempDir(), "desk")}
 	d.env = append(os.Environ(),
-		"PATH="+filepath.Dir(binary(t))+":"+os.Getenv("PATH"),
+		"PATH="+filepath.Dir(demotest.Binary(t))+":"+os.Getenv("PATH"),
 		"START_COMMAND=echo >&3",
 		"REFDESK_DESK_NAME=Willowmere Library",
 		"REFDESK_HTTP_LISTEN="+testenv.FreeAddr(t),
@@ -43,7 +44,7 @@ func (d scriptedDesk) provision() string {
 	defer started.Close()
 	defer start.Close()
 
-	service := testenv.Command("sh", "-c", `read -r _ && exec "$0" serve --dir "$1"`, binary(d.t), d.dir)
+	service := testenv.Command("sh", "-c", `read -r _ && exec "$0" serve --dir "$1"`, demotest.Binary(d.t), d.dir)
 	service.Stdin = started
 	testenv.StartGroup(d.t, service)
 
@@ -62,7 +63,7 @@ func (d scriptedDesk) configFile() string { return filepath.Join(d.dir, "refdesk
 // assertRun runs a command line against the desk and returns its standard output.
 func (d scriptedDesk) assertRun(line string, wantCode int, want string) string {
 	d.t.Helper()
-	code, out, errs := refdesk(d.t, append(strings.Fields(line), "--config", d.configFile())...)
+	code, out, errs := demotest.Run(d.t, append(strings.Fields(line), "--config", d.configFile())...)
 	if code != wantCode || !strings.Contains(out+errs, want) {
 		d.t.Errorf("%s: got exit %d and %s%s, want %d and %q", line, code, out, errs, wantCode, want)
 	}

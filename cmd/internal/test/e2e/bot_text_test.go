@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
@@ -36,9 +37,9 @@ func TestShiftAtTheBot(t *testing.T) {
 func ringInProfanity(t *testing.T, question string) (r *runningDemo, ana onProfanity, number string) {
 	t.Helper()
 	r = start(t, 1)
-	ana = onProfanity{xmpptest.StartProfanity(t, r.login("ana", 0))}
-	r.until("the department is online", func() error { return checkOnline(http.DefaultClient, r.Nodes[0].HTTP) })
-	if err := newPatron([]string{r.Nodes[0].HTTP}, 0).open(t.Context(), "reference", question); err != nil {
+	ana = onProfanity{xmpptest.StartProfanity(t, r.Login("ana", 0))}
+	r.Until("the department is online", func() error { return demotest.CheckOnline(http.DefaultClient, r.Nodes[0].HTTP) })
+	if err := demotest.NewPatron([]string{r.Nodes[0].HTTP}, 0).Open(t.Context(), "reference", question); err != nil {
 		t.Fatal(err)
 	}
 	return r, ana, numberIn(t, ana.waitMessage("desk@"+r.ChatDomain, question))

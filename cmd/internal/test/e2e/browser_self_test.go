@@ -11,6 +11,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // A library's page and a chat page with the ids and classes of ours, and a librarian who echoes.
@@ -46,10 +47,10 @@ func TestBrowserHelpers(t *testing.T) {
 	defer site.Close()
 	b := startBrowser(t, site.URL)
 	b.openWidget()
-	b.ask(manyScripts)
-	b.say("again " + manyScripts)
-	b.waitStaffMessage("echo again " + manyScripts)
-	want := []string{"patron: " + manyScripts, "patron: again " + manyScripts, "staff: echo again " + manyScripts}
+	b.ask(demotest.ManyScripts)
+	b.say("again " + demotest.ManyScripts)
+	b.waitStaffMessage("echo again " + demotest.ManyScripts)
+	want := []string{"patron: " + demotest.ManyScripts, "patron: again " + demotest.ManyScripts, "staff: echo again " + demotest.ManyScripts}
 	if d := cmp.Diff(want, b.lines()); d != "" {
 		t.Errorf("messages (-want +got):\n%s", d)
 	}

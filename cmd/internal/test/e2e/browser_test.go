@@ -15,6 +15,7 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
+	"refdesk/cmd/internal/test/demotest"
 	"refdesk/gateway/web/webtest"
 )
 
@@ -48,7 +49,7 @@ func startBrowser(t testing.TB, url string) *browser {
 
 // eval returns the value of a JavaScript expression in which $ stands for getElementById of the chat page.
 func eval[T any](b *browser, expression string) (T, error) {
-	ctx, cancel := context.WithTimeout(b.Ctx, attempt)
+	ctx, cancel := context.WithTimeout(b.Ctx, demotest.AttemptTimeout)
 	defer cancel()
 	return chromedp.Run(ctx, chromedp.Evaluate[T](`(($) => (`+expression+`))((id) => `+chatPage+`.getElementById(id))`))
 }

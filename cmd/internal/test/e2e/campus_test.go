@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 	"refdesk/gateway/auth/signon/signontest"
 )
 
@@ -186,7 +187,7 @@ func (d campusDesk) assertCampusOnly(admin *campusPC) {
 
 func (d campusDesk) assertStatusContains(want string) {
 	d.t.Helper()
-	if _, out, _ := refdesk(d.t, "status", "--config", d.configFile()); !strings.Contains(out, want) {
+	if _, out, _ := demotest.Run(d.t, "status", "--config", d.configFile()); !strings.Contains(out, want) {
 		d.t.Errorf("status: got %s, want %q", out, want)
 	}
 }

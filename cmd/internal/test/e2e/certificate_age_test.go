@@ -13,6 +13,7 @@ import (
 	"refdesk/cluster/lib/testenv"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/node/clusterca"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // The desk's CA ended a year ago, and its nodes' certificates end while they run. Both have the
@@ -26,21 +27,21 @@ func TestClusterOutlivesItsCertificates(t *testing.T) {
 	}
 
 	dir := filepath.Join(t.TempDir(), "desk")
-	choosePeers(t, dir, 1)
+	demotest.ChoosePeers(t, dir, 1)
 	savePair(t, filepath.Join(dir, "ca"), ca.KeyPair)
 	r := start(t, 1, "--dir", dir)
-	r.mustRun("dept", "add", "maps", "--name", "Map room", "--dir", r.data(0))
+	r.mustRun("dept", "add", "maps", "--name", "Map room", "--dir", r.DataDir(0))
 	backup := filepath.Join(t.TempDir(), "first")
-	r.mustRun("backup", backup, "--dir", r.data(0))
+	r.mustRun("backup", backup, "--dir", r.DataDir(0))
 
-	r.stop()
-	r.flags = append(r.flags, "--set", "cluster.listen="+testenv.FreeAddr(t))
-	r.launch()
+	r.Stop()
+	r.Flags = append(r.Flags, "--set", "cluster.listen="+testenv.FreeAddr(t))
+	r.Launch()
 	r.join("n1")
 	r.join("n2")
 
 	end := r.restartWithExpiringCertificates(ca)
-	r.until("the certificates have ended", func() error {
+	r.Until("the certificates have ended", func() error {
 		if time.Now().Before(end) {
 			return errors.New("not yet")
 		}
@@ -48,9 +49,9 @@ func TestClusterOutlivesItsCertificates(t *testing.T) {
 	})
 	r.voters(0, "n0", "n1", "n2")
 
-	leader := r.leader()
-	r.kill(leader)
-	r.restart(leader)
+	leader := r.Leader()
+	r.Kill(leader)
+	r.Restart(leader)
 	r.voters(0, "n0", "n1", "n2")
 	r.join("n3")
 
@@ -60,16 +61,16 @@ func TestClusterOutlivesItsCertificates(t *testing.T) {
 
 	// Restart the leader to cancel its last attempt to replicate to the removed node. If that
 	// attempt succeeded, the node would stop cleanly before its peers could refuse it.
-	leader = r.leader()
-	r.kill(leader)
-	r.restart(leader)
+	leader = r.Leader()
+	r.Kill(leader)
+	r.Restart(leader)
 	r.voters(0, "n0", "n2", "n3")
-	if code, _, errs := refdesk(t, removed.Start[1:]...); code != 1 || !strings.Contains(errs, "was removed from the cluster") {
+	if code, _, errs := demotest.Run(t, removed.Start[1:]...); code != 1 || !strings.Contains(errs, "was removed from the cluster") {
 		t.Errorf("starting a removed node: got exit %d, %s; want a refusal", code, errs)
 	}
 
-	_, restoredData := restored(t, r, backup, filepath.Join(r.data(0), "desk.key"))
-	for _, data := range []string{r.data(2), restoredData} {
+	_, restoredData := demotest.Restore(t, r.Demo, backup, filepath.Join(r.DataDir(0), "desk.key"))
+	for _, data := range []string{r.DataDir(2), restoredData} {
 		r.mustRun("dept", "add", "music", "--name", "Music", "--dir", data)
 		if got := r.mustRun("dept", "list", "--dir", data); !strings.Contains(got, "Map room") {
 			t.Errorf("departments in %s: got %q, want Map room among them", data, got)
@@ -81,26 +82,26 @@ func TestClusterOutlivesItsCertificates(t *testing.T) {
 // returns when they do. A node that starts with an expired certificate replaces it, which would
 // leave expiry untested, so a start that takes too long is repeated with more time.
 func (r *runningDemo) restartWithExpiringCertificates(ca *clusterca.CA) time.Time {
-	r.t.Helper()
+	r.T.Helper()
 	for validity := 10 * time.Second; validity < timeout; validity *= 2 {
-		r.stop()
+		r.Stop()
 		end := time.Now().UTC().Add(validity).Truncate(time.Second) // as in the certificate
 		for i, n := range r.Nodes {
-			path := filepath.Join(filepath.Dir(r.data(i)), "aged")
-			savePair(r.t, path, func() (clusterca.KeyPair, error) { return ca.Node(n.ID, end.AddDate(-5, 0, 0)) })
-			useNodeCertificate(r.t, n.Start[3], path)
+			path := filepath.Join(filepath.Dir(r.DataDir(i)), "aged")
+			savePair(r.T, path, func() (clusterca.KeyPair, error) { return ca.Node(n.ID, end.AddDate(-5, 0, 0)) })
+			useNodeCertificate(r.T, n.Start[3], path)
 			r.serve(i)
 		}
 
 		for i := range r.Nodes {
-			r.waitReady(i)
+			r.WaitReady(i)
 		}
 		if time.Now().Before(end) {
 			return end
 		}
 	}
 
-	r.t.Fatal("the nodes never started before their certificates expired")
+	r.T.Fatal("the nodes never started before their certificates expired")
 	return time.Time{}
 }
 

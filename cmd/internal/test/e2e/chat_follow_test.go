@@ -11,6 +11,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // unplugScript lets a test close the page's socket, and make new ones fail while window.unplugged is set.
@@ -26,7 +27,7 @@ func (r *runningDemo) startShift(t *testing.T, account string) *browser {
 	t.Helper()
 	b := startBrowser(t, r.Staff)
 	b.Inject(unplugScript)
-	b.signIn(r.operator(t, account))
+	b.signIn(r.Operator(t, account))
 	b.wait("the board is live", `$("lists").dataset.live`)
 	b.click(`$("start")`)
 	b.wait(account+" is online", `$("duty").textContent === "You are online."`)
@@ -68,7 +69,7 @@ type walkLibrarian struct {
 // sharedChat is the model of who has a chat.
 type sharedChat struct {
 	name, number    string
-	patron          *patron
+	patron          *demotest.Patron
 	owner           *walkLibrarian
 	offered, joined bool // to or by the colleague of the owner
 }
@@ -125,7 +126,7 @@ func (w *handOverWalk) act(me, colleague *walkLibrarian, action string, next *sh
 		me.wait("it is connected", `(window.unplugged = false, dispatchEvent(new Event("online")), !$("dock-link").textContent)`)
 		me.unplugged = false
 	case "patron":
-		if err := next.patron.post(w.t.Context(), "And "+word); err != nil {
+		if err := next.patron.Post(w.t.Context(), "And "+word); err != nil {
 			w.t.Fatal(err)
 		}
 	case "note":

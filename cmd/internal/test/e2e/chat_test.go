@@ -11,12 +11,9 @@ import (
 	"github.com/coder/websocket"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 	"refdesk/gateway/xmpp/xmpptest"
 )
-
-// manyScripts has what programs tend to change on the way: an umlaut, an emoji of several code points, text that runs from the right,
-// markup and an entity.
-const manyScripts = `Grüße 👩‍🏫👋 مرحبا <b>&amp;</b> "q" \n 'x' {{.}}`
 
 // staffClient is a member of staff on a real client.
 type staffClient interface {
@@ -34,17 +31,6 @@ type onSlixmpp struct{ *xmpptest.Slixmpp }
 
 func (s onSlixmpp) waitMessage(jid, part string) string { return s.WaitMessage(jid, part).Text }
 
-func (r *runningDemo) login(account string, node int) xmpptest.Login {
-	r.t.Helper()
-	return r.desk.login(r.t, account, node)
-}
-
-func (d desk) login(t testing.TB, account string, node int) xmpptest.Login {
-	t.Helper()
-	o := d.operator(t, account)
-	return xmpptest.Login{JID: o.JID, Password: o.Password, Addr: d.Nodes[node%len(d.Nodes)].XMPP, CA: d.CA}
-}
-
 func TestChatOnOneNode(t *testing.T)    { wholeChat(t, 1) }
 func TestChatOnThreeNodes(t *testing.T) { wholeChat(t, 3) }
 
@@ -55,20 +41,20 @@ func wholeChat(t *testing.T, nodes int) {
 	testenv.Integration(t)
 	t.Parallel()
 	r := start(t, nodes, "--staff", "1")
-	t.Logf("ready after %s", r.took)
+	t.Logf("ready after %s", r.Took)
 	for i := range r.Nodes {
-		r.waitReady(i)
+		r.WaitReady(i)
 	}
 	bot := "desk@" + r.ChatDomain
-	ana := onProfanity{xmpptest.StartProfanity(t, r.login("ana", 0))}
-	ben := onSlixmpp{xmpptest.StartSlixmpp(t, r.login("ben", 1))}
-	lena := xmpptest.StartMcabber(t, r.login("lena", 1))
-	op1 := xmpptest.StartSendxmpp(t, r.login("op1", 2))
+	ana := onProfanity{xmpptest.StartProfanity(t, r.Login("ana", 0))}
+	ben := onSlixmpp{xmpptest.StartSlixmpp(t, r.Login("ben", 1))}
+	lena := xmpptest.StartMcabber(t, r.Login("lena", 1))
+	op1 := xmpptest.StartSendxmpp(t, r.Login("op1", 2))
 
 	r.signsInFromAPage(t)
 	page := startBrowser(t, r.Nodes[len(r.Nodes)-1].HTTP)
 	page.openWidget()
-	page.ask("How do I renew a book? " + manyScripts)
+	page.ask("How do I renew a book? " + demotest.ManyScripts)
 
 	number := numberIn(t, ben.waitMessage(bot, xmpptest.RingEnd))
 	ana.waitMessage(bot, xmpptest.Ring(number))
@@ -77,16 +63,16 @@ func wholeChat(t *testing.T, nodes int) {
 
 	winner, loser, name := claimAtOnce(t, page, number, bot, ana, ben)
 	chat := "c" + number + "@" + r.ChatDomain
-	winner.waitMessage(chat, manyScripts)
+	winner.waitMessage(chat, demotest.ManyScripts)
 
-	page.say("It is due today. " + manyScripts)
-	winner.waitMessage(chat, "It is due today. "+manyScripts)
-	winner.Say(chat, "I renewed it. "+manyScripts)
-	page.waitStaffMessage("I renewed it. " + manyScripts)
+	page.say("It is due today. " + demotest.ManyScripts)
+	winner.waitMessage(chat, "It is due today. "+demotest.ManyScripts)
+	winner.Say(chat, "I renewed it. "+demotest.ManyScripts)
+	page.waitStaffMessage("I renewed it. " + demotest.ManyScripts)
 
 	page.reload()
 	page.waitPhase("talking")
-	page.waitStaffMessage("I renewed it. " + manyScripts)
+	page.waitStaffMessage("I renewed it. " + demotest.ManyScripts)
 
 	loser.Say(chat, "not mine")
 	loser.waitMessage(chat, "Not sent")

@@ -4,40 +4,19 @@ package e2e
 
 import (
 	"bytes"
-	"errors"
 	"io/fs"
 	"net"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
 	"testing"
-	"time"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 	"refdesk/gateway/xmpp/xmpptest"
 )
-
-// refdesk runs the binary and waits for it to exit.
-func refdesk(t testing.TB, args ...string) (code int, stdout, stderr string) {
-	t.Helper()
-	cmd := testenv.Command(binary(t), args...)
-	var out, errs bytes.Buffer
-	cmd.Stdout, cmd.Stderr = &out, &errs
-	if err := cmd.Start(); err != nil {
-		t.Fatal(err)
-	}
-	late := time.AfterFunc(timeout, func() { _ = cmd.Process.Kill() })
-	defer late.Stop()
-	err := cmd.Wait()
-	var exit *exec.ExitError
-	if err != nil && !errors.As(err, &exit) {
-		t.Fatal(err)
-	}
-	return cmd.ProcessState.ExitCode(), out.String(), errs.String()
-}
 
 // sentence returns an objection to a message that isn't a single sentence for people.
 func sentence(stderr string) string {
@@ -97,7 +76,7 @@ func TestCLIErrorsAreOneSentence(t *testing.T) {
 		"staff without a verb":    {[]string{"staff"}, 2, "add"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			code, stdout, stderr := refdesk(t, tc.args...)
+			code, stdout, stderr := demotest.Run(t, tc.args...)
 			if code != tc.code || !strings.Contains(stderr, tc.has) {
 				t.Errorf("exit %d, %q; want %d and %q", code, stderr, tc.code, tc.has)
 			}
@@ -115,11 +94,11 @@ func TestEveryCommandHasHelp(t *testing.T) {
 	testenv.SkipIfShort(t)
 	t.Parallel()
 	for _, args := range [][]string{{"-h"}, {"demo", "-h"}, {"serve", "-h"}, {"check", "-h"}, {"staff", "-h"}, {"dept", "-h"}, {"faq", "-h"}, {"rota", "-h"}, {"patrons", "-h"}, {"backup", "-h"}, {"restore", "-h"}, {"verify", "-h"}, {"version", "-h"}} {
-		if code, stdout, stderr := refdesk(t, args...); code != 0 || stdout == "" || stderr != "" {
+		if code, stdout, stderr := demotest.Run(t, args...); code != 0 || stdout == "" || stderr != "" {
 			t.Errorf("%q: exit %d, %q, %q", args, code, stdout, stderr)
 		}
 	}
-	if code, stdout, _ := refdesk(t, "version"); code != 0 || !strings.Contains(stdout, "go1.") || !strings.Contains(stdout, "github.com/hashicorp/raft ") {
+	if code, stdout, _ := demotest.Run(t, "version"); code != 0 || !strings.Contains(stdout, "go1.") || !strings.Contains(stdout, "github.com/hashicorp/raft ") {
 		t.Errorf("version: exit %d, %q", code, stdout)
 	}
 }
@@ -129,18 +108,18 @@ func TestDirectoryIsKept(t *testing.T) {
 	testenv.SkipIfShort(t)
 	t.Parallel()
 	r := start(t, 1)
-	first := r.desk
-	flags := slices.Clone(r.flags)
+	first := r.Desk
+	flags := slices.Clone(r.Flags)
 	base := testenv.Ports(t, 5)
 	for i, f := range []string{"--http", "--https", "--xmpp", "--xmpps", "--smtp"} {
 		flags[slices.Index(flags, f)+1] = net.JoinHostPort("127.0.0.1", strconv.Itoa(base+i))
 	}
-	code, _, stderr := refdesk(t, flags...)
+	code, _, stderr := demotest.Run(t, flags...)
 	if objection := sentence(stderr); code != 1 || objection != "" || !strings.Contains(stderr, r.Dir) {
 		t.Errorf("a second demo in the same directory: exit %d, %s %q", code, objection, stderr)
 	}
-	r.stop()
-	r.launch()
+	r.Stop()
+	r.Launch()
 	if !slices.Equal(first.Operators, r.Operators) {
 		t.Errorf("the passwords changed: %+v, then %+v", first.Operators, r.Operators)
 	}
@@ -154,7 +133,7 @@ func TestDamagedDataIsRefused(t *testing.T) {
 	testenv.SkipIfShort(t)
 	t.Parallel()
 	r := start(t, 1)
-	r.stop()
+	r.Stop()
 	damaged := 0
 	err := filepath.WalkDir(r.Dir, func(file string, d fs.DirEntry, err error) error {
 		if err != nil || d.IsDir() || !strings.Contains(d.Name(), ".db") && !strings.Contains(d.Name(), ".sqlite") {
@@ -166,11 +145,11 @@ func TestDamagedDataIsRefused(t *testing.T) {
 	if err != nil || damaged == 0 {
 		t.Fatalf("%d files damaged: %v", damaged, err)
 	}
-	code, _, stderr := refdesk(t, r.flags...)
+	code, _, stderr := demotest.Run(t, r.Flags...)
 	if objection := sentence(stderr); code != 1 || objection != "" {
 		t.Errorf("exit %d, %s: %q", code, objection, stderr)
 	}
-	r.cmd = nil // it doesn't run
+	r.Cmd = nil // it doesn't run
 }
 
 func TestStaffFromTheCommandLine(t *testing.T) {
@@ -180,7 +159,7 @@ func TestStaffFromTheCommandLine(t *testing.T) {
 	dir := filepath.Join(filepath.Dir(r.Nodes[0].Start[3]), "data")
 	run := func(args ...string) string {
 		t.Helper()
-		code, stdout, stderr := refdesk(t, append([]string{"staff"}, args...)...)
+		code, stdout, stderr := demotest.Run(t, append([]string{"staff"}, args...)...)
 		if code != 0 {
 			t.Fatalf("staff %q: exit %d: %s", args, code, stderr)
 		}
@@ -195,7 +174,7 @@ func TestStaffFromTheCommandLine(t *testing.T) {
 		}
 		return word
 	}
-	bea := r.login("ana", 0)
+	bea := r.Login("ana", 0)
 	bea.JID = "bea@" + r.Domain
 	bea.Password = password(run("add", "bea", "--name", "Bea Ruiz", "--dir", dir))
 	xmpptest.StartSlixmpp(t, bea)
@@ -204,7 +183,7 @@ func TestStaffFromTheCommandLine(t *testing.T) {
 	if list := run("list", "--dir", dir); !strings.Contains(list, "Bea Ruiz") || !strings.Contains(list, "phone") || !strings.Contains(list, "ana") {
 		t.Errorf("list: %s", list)
 	}
-	if code, _, stderr := refdesk(t, "staff", "address", "bea", "--xmpp", "bea@library.example", "--dir", dir); code != 1 || !strings.Contains(stderr, "no external XMPP server") {
+	if code, _, stderr := demotest.Run(t, "staff", "address", "bea", "--xmpp", "bea@library.example", "--dir", dir); code != 1 || !strings.Contains(stderr, "no external XMPP server") {
 		t.Errorf("an address on a server that there isn't: exit %d, %q", code, stderr)
 	}
 	if said := run("set", "bea", "--departments", "", "--dir", dir); !strings.Contains(said, "is in no department, so no chats ring for them") {
@@ -216,7 +195,7 @@ func TestStaffFromTheCommandLine(t *testing.T) {
 	}
 	run("disable", "bea", "--dir", dir)
 	client.Wait("the end of a disabled person's session", func(e xmpptest.Event) bool { return e.Event == "disconnected" })
-	code, _, stderr := refdesk(t, "staff", "add", "ana", "--dir", dir)
+	code, _, stderr := demotest.Run(t, "staff", "add", "ana", "--dir", dir)
 	if objection := sentence(stderr); code != 1 || objection != "" || !strings.Contains(stderr, "ana") {
 		t.Errorf("an account twice: exit %d, %s %q", code, objection, stderr)
 	}

@@ -22,18 +22,18 @@ func TestLostSessionOnAnotherNode(t *testing.T) {
 	}
 
 	s := startFailoverShift(t, slixmpp)
-	s.kill(2)
-	s.until("the demo says where to reconnect", func() error {
-		_, advice, _ := strings.Cut(s.log.tail(), "Reconnect to:")
+	s.Kill(2)
+	s.Until("the demo says where to reconnect", func() error {
+		_, advice, _ := strings.Cut(s.Log.Tail(), "Reconnect to:")
 		if !strings.Contains(advice, s.Nodes[1].XMPP) {
-			return errors.New(s.log.tail())
+			return errors.New(s.Log.Tail())
 		}
 		return nil
 	})
 
 	s.patronSends("Any luck?") // succeeds once there is a leader
-	s.waitReady(1)
-	s.staff = slixmpp.start(t, s.runningDemo.login("ana", 1))
+	s.WaitReady(1)
+	s.staff = slixmpp.start(t, s.runningDemo.Login("ana", 1))
 	s.reads(s.chat, "received is from you: \"One moment.\"")
 }
 
@@ -48,7 +48,7 @@ func TestGajimFailover(t *testing.T) {
 	s := startFailoverShift(t, gajim)
 	s.relay.lose()
 	s.typeLost()
-	s.kill(2)
+	s.Kill(2)
 	s.relay.to.Store(&s.Nodes[1].XMPP)
 	s.relay.hangUp()
 	s.reads(s.chat, "received is from you: \"One moment.\"")
@@ -61,8 +61,8 @@ func TestGajimFailover(t *testing.T) {
 func startFailoverShift(t *testing.T, c client) *shift {
 	t.Helper()
 	r := start(t, 3, "--set", "clocks.operator_grace=10m", "--set", "clocks.operator_rering=10m", "--set", "clocks.patron_gone=10m")
-	r.waitReady(2)
-	s := &shift{runningDemo: r, client: c, login: r.login("ana", 2), bot: "desk@" + r.ChatDomain}
+	r.WaitReady(2)
+	s := &shift{runningDemo: r, client: c, login: r.Login("ana", 2), bot: "desk@" + r.ChatDomain}
 	s.relay = newRelay(t, s.login.Addr)
 	s.login.Addr = s.relay.Addr().String()
 

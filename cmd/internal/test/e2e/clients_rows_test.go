@@ -12,7 +12,9 @@ import (
 	"testing"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 	"refdesk/gateway/xmpp/xmpptest"
+	"refdesk/gateway/xmpp/xmpptest/converse"
 )
 
 // client is a row of the table: a program that staff use, and how to start it.
@@ -22,7 +24,7 @@ type client struct {
 	start   func(testing.TB, xmpptest.Login) xmpptest.Staff
 
 	server    func(testing.TB) *xmpptest.Library // the library's own, which has the account; nil is the desk's
-	listener  func(desk) string                  // the listener that it uses; nil is that for STARTTLS
+	listener  func(demotest.Desk) string         // the listener that it uses; nil is that for STARTTLS
 	managed   bool                               // it has stream management (XEP-0198)
 	forgetful bool                               // in spite of that it doesn't send again what was under way
 	usual     bool                               // it has its shift in every run of the tests
@@ -44,7 +46,7 @@ var textClients = []client{
 }
 
 var browserClients = []client{
-	{name: "Converse.js", version: npm("converse.js"), start: on(xmpptest.StartConverse), listener: plainWeb, managed: true},
+	{name: "Converse.js", version: npm("converse.js"), start: on(converse.Start), listener: plainWeb, managed: true},
 }
 
 var libraryClients = []client{
@@ -63,9 +65,9 @@ var elsewhereClients = []client{
 	{name: "nbxmpp, account on Prosody", version: debian("prosody"), start: on(xmpptest.StartNbxmpp), server: prosody, managed: true},
 	{name: "slixmpp, account on ejabberd", version: debian("ejabberd"), start: on(xmpptest.StartSlixmpp), server: ejabberd, managed: true, forgetful: true},
 	{name: "nbxmpp, account on ejabberd", version: debian("ejabberd"), start: on(xmpptest.StartNbxmpp), server: ejabberd, managed: true},
-	{name: "Converse.js, account on Prosody", version: debian("prosody"), start: on(xmpptest.StartConverse), server: prosody, browser: true, managed: true},
+	{name: "Converse.js, account on Prosody", version: debian("prosody"), start: on(converse.Start), server: prosody, browser: true, managed: true},
 	{name: "slixmpp, second device, account on Prosody", version: debian("prosody"), start: on(xmpptest.StartSlixmpp), server: prosody, managed: true, forgetful: true, second: true},
-	{name: "Converse.js, second device, account on Prosody", version: debian("prosody"), start: on(xmpptest.StartConverse), server: prosody, browser: true, managed: true, second: true},
+	{name: "Converse.js, second device, account on Prosody", version: debian("prosody"), start: on(converse.Start), server: prosody, browser: true, managed: true, second: true},
 	{name: "slixmpp, second device, account on ejabberd", version: debian("ejabberd"), start: on(xmpptest.StartSlixmpp), server: ejabberd, managed: true, forgetful: true, second: true},
 	{name: "nbxmpp, second device, account on ejabberd", version: debian("ejabberd"), start: on(xmpptest.StartNbxmpp), server: ejabberd, managed: true, second: true},
 }
@@ -86,11 +88,11 @@ func on[S xmpptest.Staff](start func(testing.TB, xmpptest.Login) S) func(testing
 	return func(t testing.TB, l xmpptest.Login) xmpptest.Staff { return start(t, l) }
 }
 
-func directTLS(d desk) string { return d.XMPPS }
+func directTLS(d demotest.Desk) string { return d.XMPPS }
 
-func plainWeb(d desk) string { return strings.TrimPrefix(d.HTTP, "http://") }
+func plainWeb(d demotest.Desk) string { return strings.TrimPrefix(d.HTTP, "http://") }
 
-func web(d desk) string { return strings.TrimPrefix(d.HTTPS, "https://") }
+func web(d demotest.Desk) string { return strings.TrimPrefix(d.HTTPS, "https://") }
 
 var upstream = regexp.MustCompile(`^(?:\d+:)?([0-9.]*[0-9])`)
 

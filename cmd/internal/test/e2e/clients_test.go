@@ -15,6 +15,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
@@ -27,9 +28,9 @@ func TestClients(t *testing.T) {
 	clients := wantedClients(t, func(c client) bool { return c.server == nil })
 	site := testenv.FreeAddr(t)
 	r := start(t, 1, "--staff", strconv.Itoa(len(clients)), "--set", "http.sites=http://"+site)
-	r.waitReady(0)
-	colleague := xmpptest.StartSlixmpp(t, r.login("lena", 0))
-	colleague.Enter(r.room(), "Lena")
+	r.WaitReady(0)
+	colleague := xmpptest.StartSlixmpp(t, r.Login("lena", 0))
+	colleague.Enter(staffRoom(r.Desk), "Lena")
 	proxy := proxyTo(t, r.HTTPS)
 	rows := make([]row, len(clients))
 	t.Run("shift", func(t *testing.T) {
@@ -37,11 +38,11 @@ func TestClients(t *testing.T) {
 			t.Run(c.name, func(t *testing.T) {
 				t.Parallel()
 				mine := *r
-				mine.t = t
+				mine.T = t
 				s := &shift{runningDemo: &mine, client: c, colleague: colleague, account: "op" + strconv.Itoa(i+1), cells: map[step]string{}}
-				s.login = r.login(s.account, 0)
+				s.login = r.Login(s.account, 0)
 				if c.listener != nil {
-					s.login.Addr = c.listener(r.desk)
+					s.login.Addr = c.listener(r.Desk)
 				}
 				s.login.Proxy, s.login.Site, s.login.Web = proxy, site, strings.TrimPrefix(r.HTTPS, "https://")
 				s.work()
@@ -61,9 +62,9 @@ func TestClientsOfALibrary(t *testing.T) {
 			lib := c.server(t)
 			r := start(t, 1, "--set", "xmpp.component.server="+lib.Component, "--set", "xmpp.component.domain="+xmpptest.ComponentDomain,
 				"--set", "xmpp.component.secret="+xmpptest.ComponentSecret, "--set", "xmpp.component.staff_domain="+xmpptest.LibraryDomain)
-			r.waitReady(0)
+			r.WaitReady(0)
 			r.ChatDomain = xmpptest.ComponentDomain
-			r.mustRun("staff", "address", "--everybody", "--dir", r.data(0))
+			r.mustRun("staff", "address", "--everybody", "--dir", r.DataDir(0))
 			s := &shift{runningDemo: r, client: c, login: lib.Login(elsewhereStaff[0]), cells: map[step]string{}}
 			if c.browser {
 				s.login.Addr, s.login.Host, s.login.Site = lib.Web, "127.0.0.1", testenv.FreeAddr(t)
@@ -108,7 +109,7 @@ func (c client) wanted(names string) bool {
 	})
 }
 
-func (d desk) room() string { return "reference@rooms." + d.Domain }
+func staffRoom(d demotest.Desk) string { return "reference@rooms." + d.Domain }
 
 // step is a column of the table.
 type step string
@@ -138,13 +139,13 @@ type shift struct {
 
 	staff  xmpptest.Staff
 	relay  *relay
-	patron *patron
+	patron *demotest.Patron
 	bot    string
 	chat   string // its address
 }
 
 func (s *shift) work() {
-	s.relay = newRelay(s.t, s.login.Addr)
+	s.relay = newRelay(s.T, s.login.Addr)
 	s.login.Addr = s.relay.Addr().String()
 	s.bot = "desk@" + s.ChatDomain
 	for _, now := range []struct {
@@ -161,11 +162,11 @@ func (s *shift) work() {
 		{returns, s.comeBack},
 	} {
 		s.cells[now.step] = now.do()
-		s.t.Logf("%s: %s", now.step, s.cells[now.step])
+		s.T.Logf("%s: %s", now.step, s.cells[now.step])
 	}
 	s.staff.Say(s.chat, "!close other")
-	s.until("the chat is closed", func() error {
-		_, err := s.patronHas(func(e event) bool { return e.Kind == "closed" })
+	s.Until("the chat is closed", func() error {
+		_, err := s.patronHas(func(e demotest.Event) bool { return e.Kind == "closed" })
 		return err
 	})
 }
@@ -177,12 +178,12 @@ const (
 
 func (s *shift) signIn() string {
 	if s.client.second {
-		first := xmpptest.StartSlixmpp(s.t, s.starts)
+		first := xmpptest.StartSlixmpp(s.T, s.starts)
 		first.WaitMessage(s.bot, "Please accept their requests")
 		s.open()
-		first.WaitMessage(s.bot, xmpptest.Ring(s.patron.chat))
+		first.WaitMessage(s.bot, xmpptest.Ring(s.patron.Chat))
 	}
-	s.staff = s.client.start(s.t, s.login)
+	s.staff = s.client.start(s.T, s.login)
 	return yes
 }
 
@@ -190,36 +191,36 @@ func (s *shift) beRung() string {
 	if s.patron == nil {
 		s.open()
 	}
-	s.reads(s.bot, xmpptest.Ring(s.patron.chat))
+	s.reads(s.bot, xmpptest.Ring(s.patron.Chat))
 	return yes
 }
 
 // open has a patron ask something.
 func (s *shift) open() {
-	s.t.Helper()
-	s.patron = newPatron([]string{s.HTTP}, 0)
+	s.T.Helper()
+	s.patron = demotest.NewPatron([]string{s.HTTP}, 0)
 	name := "Ida of " + s.client.name
-	s.until("the desk is open", func() error { return checkOnline(http.DefaultClient, s.HTTP) })
-	question := "How do I renew a book? " + manyScripts
-	if err := s.patron.openAs(s.t.Context(), "reference", question, map[string]string{"name": name}); err != nil {
-		s.t.Fatal(err)
+	s.Until("the desk is open", func() error { return demotest.CheckOnline(http.DefaultClient, s.HTTP) })
+	question := "How do I renew a book? " + demotest.ManyScripts
+	if err := s.patron.OpenAs(s.T.Context(), "reference", question, map[string]string{"name": name}); err != nil {
+		s.T.Fatal(err)
 	}
-	s.chat = "c" + s.patron.chat + "@" + s.ChatDomain
+	s.chat = "c" + s.patron.Chat + "@" + s.ChatDomain
 	if s.client.server != nil { // whom the desk connects with that server has chat slots
 		s.chat = "line1@" + s.ChatDomain
 	}
 }
 
 func (s *shift) claim() string {
-	s.staff.Say(s.bot, s.patron.chat)
-	s.reads(s.chat, "How do I renew a book? "+manyScripts)
+	s.staff.Say(s.bot, s.patron.Chat)
+	s.reads(s.chat, "How do I renew a book? "+demotest.ManyScripts)
 	return yes
 }
 
 func (s *shift) talk() string {
-	s.patronSends("It is due today. " + manyScripts)
-	s.reads(s.chat, "It is due today. "+manyScripts)
-	s.staffSends("I renewed it. " + manyScripts)
+	s.patronSends("It is due today. " + demotest.ManyScripts)
+	s.reads(s.chat, "It is due today. "+demotest.ManyScripts)
+	s.staffSends("I renewed it. " + demotest.ManyScripts)
 	return yes
 }
 
@@ -229,18 +230,18 @@ func (s *shift) enter() string {
 		return cannot
 	}
 	nick := "Operator " + strings.TrimPrefix(s.account, "op") // as the demo names its people
-	c.Join(s.room(), nick)
-	s.until(nick+" is in the room", func() error {
+	c.Join(staffRoom(s.Desk), nick)
+	s.Until(nick+" is in the room", func() error {
 		if !slices.ContainsFunc(s.colleague.Events(), func(e xmpptest.Event) bool {
-			return e.Event == "presence" && e.JID == s.room()+"/"+nick && e.Type == "available"
+			return e.Event == "presence" && e.JID == staffRoom(s.Desk)+"/"+nick && e.Type == "available"
 		}) {
 			return errors.New("the room has others")
 		}
 		return nil
 	})
-	line := "Who has the key, " + nick + "? " + manyScripts
-	s.colleague.SayInRoom(s.room(), line)
-	s.reads(s.room(), line)
+	line := "Who has the key, " + nick + "? " + demotest.ManyScripts
+	s.colleague.SayInRoom(staffRoom(s.Desk), line)
+	s.reads(staffRoom(s.Desk), line)
 	return yes
 }
 
@@ -249,9 +250,9 @@ func (s *shift) sendFile() string {
 	const name, content = "form.txt", "Name: …\n"
 	c, ok := s.staff.(xmpptest.FileSender)
 	if ok && s.client.server == nil { // that server has no service for files by itself
-		file := filepath.Join(s.t.TempDir(), name)
+		file := filepath.Join(s.T.TempDir(), name)
 		if err := os.WriteFile(file, []byte(content), 0o600); err != nil {
-			s.t.Fatal(err)
+			s.T.Fatal(err)
 		}
 		c.SendFile(s.chat, file)
 		s.hasFile(s.patron, name, content)
@@ -259,8 +260,8 @@ func (s *shift) sendFile() string {
 	}
 	s.staff.Say(s.chat, "!upload")
 	page := webAddress.FindString(s.reads(s.chat, "/upload/"))
-	if status, body := s.runningDemo.sendFile(s.t, 0, page, "", name, content); status != http.StatusOK {
-		s.t.Fatalf("the page of !upload: %d %s", status, body)
+	if status, body := s.runningDemo.sendFile(s.T, 0, page, "", name, content); status != http.StatusOK {
+		s.T.Fatalf("the page of !upload: %d %s", status, body)
 	}
 	s.hasFile(s.patron, name, content)
 	return "`!upload`"
@@ -268,13 +269,13 @@ func (s *shift) sendFile() string {
 
 func (s *shift) getFile() string {
 	const name, content = "card.txt", "No. 4711\n"
-	address := "/api/v1/chats/" + s.patron.chat + "/files"
-	if status, answer := s.runningDemo.sendFile(s.t, 0, s.HTTP+address, s.patron.opening["token"], name, content); status != http.StatusCreated {
-		s.t.Fatalf("the patron's file: %d %s", status, answer)
+	address := "/api/v1/chats/" + s.patron.Chat + "/files"
+	if status, answer := s.runningDemo.sendFile(s.T, 0, s.HTTP+address, s.patron.Opening["token"], name, content); status != http.StatusCreated {
+		s.T.Fatalf("the patron's file: %d %s", status, answer)
 	}
 	link := webAddress.FindString(s.reads(s.chat, "/"+name))
-	if status, body := s.fetch(s.t, 0, link); status != http.StatusOK || body != content {
-		s.t.Errorf("GET %s = %d %q, want 200 %q", link, status, body, content)
+	if status, body := s.fetch(s.T, 0, link); status != http.StatusOK || body != content {
+		s.T.Errorf("GET %s = %d %q, want 200 %q", link, status, body, content)
 	}
 	return yes
 }
@@ -311,7 +312,7 @@ func (s *shift) comeBack() string {
 	}
 	for _, text := range once {
 		if n := len(s.received(s.chat, text)); n != 1 {
-			s.t.Errorf("%q came %d times", text, n)
+			s.T.Errorf("%q came %d times", text, n)
 		}
 	}
 	switch {
@@ -325,10 +326,10 @@ func (s *shift) comeBack() string {
 
 // typeLost sends a message with the client that the desk doesn't get, and returns it.
 func (s *shift) typeLost() string {
-	s.t.Helper()
+	s.T.Helper()
 	typed := "I look it up" + strings.Repeat(", and up", 50) // long enough to tell from what clients write by themselves
 	s.staff.Say(s.chat, typed)
-	s.until("the client writes", func() error {
+	s.Until("the client writes", func() error {
 		if n := s.relay.heard(); n < len(typed) {
 			return fmt.Errorf("it has written %d bytes", n)
 		}
@@ -339,35 +340,35 @@ func (s *shift) typeLost() string {
 
 // patronSends sends a message as the patron.
 func (s *shift) patronSends(text string) {
-	s.t.Helper()
-	if err := s.patron.post(s.t.Context(), text); err != nil {
-		s.t.Fatal(err)
+	s.T.Helper()
+	if err := s.patron.Post(s.T.Context(), text); err != nil {
+		s.T.Fatal(err)
 	}
 }
 
 // staffSends sends a message to the patron and checks that it arrives once.
 func (s *shift) staffSends(text string) {
-	s.t.Helper()
+	s.T.Helper()
 	s.staff.Say(s.chat, text)
 	s.answered(text)
 }
 
 func (s *shift) answered(text string) {
-	s.t.Helper()
-	s.until("the patron reads "+text, func() error {
-		n, err := s.patronHas(func(e event) bool { return e.From == "staff" && e.Text == text })
+	s.T.Helper()
+	s.Until("the patron reads "+text, func() error {
+		n, err := s.patronHas(func(e demotest.Event) bool { return e.From == "staff" && e.Text == text })
 		if n > 1 {
-			s.t.Fatalf("the patron reads %q %d times", text, n)
+			s.T.Fatalf("the patron reads %q %d times", text, n)
 		}
 		return err
 	})
 }
 
 // patronHas counts events in the patron's chat; none is an error.
-func (s *shift) patronHas(is func(event) bool) (int, error) {
-	ctx, cancel := context.WithTimeout(s.t.Context(), attempt)
+func (s *shift) patronHas(is func(demotest.Event) bool) (int, error) {
+	ctx, cancel := context.WithTimeout(s.T.Context(), demotest.AttemptTimeout)
 	defer cancel()
-	events, err := s.patron.history(ctx, s.HTTP)
+	events, err := s.patron.History(ctx, s.HTTP)
 	n := 0
 	for _, e := range events {
 		if is(e) {
@@ -382,9 +383,9 @@ func (s *shift) patronHas(is func(event) bool) (int, error) {
 
 // reads waits until something with a text has come from a bare JID, and returns it.
 func (s *shift) reads(jid, text string) string {
-	s.t.Helper()
+	s.T.Helper()
 	var got []string
-	s.until(s.client.name+" has "+strconv.Quote(text), func() error {
+	s.Until(s.client.name+" has "+strconv.Quote(text), func() error {
 		if got = s.received(jid, text); len(got) == 0 {
 			return errors.New("from " + jid + " it has " + strings.Join(s.staff.Received(jid), "\n"))
 		}

@@ -23,6 +23,7 @@ import (
 	"refdesk/cluster/store"
 	"refdesk/cluster/wire"
 	"refdesk/cmd/internal/node/keyring"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // This file inspects and prepares the data of stopped nodes, for states that a test cannot reach
@@ -118,7 +119,7 @@ func (d *oldDesk) appendTail(i int, interval time.Duration, requests ...domain.R
 
 func (d *oldDesk) chatNumber() uint64 {
 	d.t.Helper()
-	number, err := strconv.ParseUint(d.patron.chat, 10, 64)
+	number, err := strconv.ParseUint(d.patron.Chat, 10, 64)
 	mustSucceed(d.t, err)
 	return number
 }
@@ -126,15 +127,15 @@ func (d *oldDesk) chatNumber() uint64 {
 // messageRequest returns a command that adds a message to the patron's chat.
 func (d *oldDesk) messageRequest(text string) domain.Request {
 	return domain.Request{
-		Actor:   patronActor(d.patron.opening["token"]),
-		Command: &domain.PostChatMessage{Chat: d.chatNumber(), ID: newID(), Kind: domain.TextMessage, Text: text},
+		Actor:   patronActor(d.patron.Opening["token"]),
+		Command: &domain.PostChatMessage{Chat: d.chatNumber(), ID: demotest.NewID(), Kind: domain.TextMessage, Text: text},
 	}
 }
 
 // messageRequests returns n commands that add messages to the patron's chat.
 func (d *oldDesk) messageRequests(n int) (requests []domain.Request) {
 	for range n {
-		requests = append(requests, d.messageRequest("Unacknowledged "+newID()))
+		requests = append(requests, d.messageRequest("Unacknowledged "+demotest.NewID()))
 	}
 	return requests
 }
@@ -142,9 +143,9 @@ func (d *oldDesk) messageRequests(n int) (requests []domain.Request) {
 // hasMessage reports whether the patron's chat on node i contains a message.
 func (d *oldDesk) hasMessage(i int, text string) bool {
 	d.t.Helper()
-	events, err := d.patron.history(d.t.Context(), d.nodes[i].url)
+	events, err := d.patron.History(d.t.Context(), d.nodes[i].url)
 	mustSucceed(d.t, err)
-	return slices.ContainsFunc(events, func(e event) bool { return e.Text == text })
+	return slices.ContainsFunc(events, func(e demotest.Event) bool { return e.Text == text })
 }
 
 func patronActor(token string) domain.Actor {
@@ -165,7 +166,7 @@ func refusedRequest() domain.Request {
 // ticketRequest returns a command that takes a ticket number.
 func ticketRequest() domain.Request {
 	return domain.Request{
-		Actor:   patronActor(token()),
+		Actor:   patronActor(demotest.Token()),
 		Command: &domain.OpenTicket{Department: "reference", Email: "ada@patron.test", Text: "Have you any maps?"},
 	}
 }
@@ -229,14 +230,14 @@ func (d *oldDesk) emptyLog(i int) bool {
 func (d *oldDesk) save() (reset func()) {
 	d.t.Helper()
 	saved := d.t.TempDir()
-	acked := slices.Clone(d.patron.acked)
+	acked := slices.Clone(d.patron.Acked)
 	for _, p := range d.nodes {
 		mustSucceed(d.t, copySparse(filepath.Dir(p.file), filepath.Join(saved, p.id)))
 	}
 
 	return func() {
 		d.t.Helper()
-		d.patron.acked = slices.Clone(acked)
+		d.patron.Acked = slices.Clone(acked)
 		for i, p := range d.nodes {
 			d.kill(i)
 			mustSucceed(d.t, copySparse(filepath.Join(saved, p.id), filepath.Dir(p.file)))

@@ -15,6 +15,7 @@ import (
 	domain "refdesk/cluster/desk"
 	"refdesk/cluster/lib/testenv"
 	"refdesk/cmd/internal/test/compat"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // oldDesk is a cluster that an earlier release has created. It has one open chat, whose
@@ -24,27 +25,27 @@ type oldDesk struct {
 	t       *testing.T
 	release string // path of the earlier binary
 	current string // path of the binary under test
-	patron  *patron
+	patron  *demotest.Patron
 }
 
 func newOldDesk(t *testing.T, from compat.Release, nodes int) *oldDesk {
 	t.Helper()
 	release := releaseBinary(t, from)
-	current := binary(t)
+	current := demotest.Binary(t)
 	g := newRig(t, nodes, release, false, nil, append(growableFlags(t, nodes), "--set", "clocks.patron_gone=1h")...)
 	d := &oldDesk{rig: g, t: t, release: release, current: current}
 
-	operator := newWriter(t, g.desk, "ana", "", 0)
+	operator := newWriter(t, g.Desk, "ana", "", 0)
 	operator.signIn(t)
 	defer operator.close()
-	mustSucceed(t, poll(func() error { return checkOnline(g.client, g.nodes[0].url) }))
+	mustSucceed(t, poll(func() error { return demotest.CheckOnline(g.client, g.nodes[0].url) }))
 
 	var urls []string
 	for _, p := range g.nodes {
 		urls = append(urls, p.url)
 	}
-	d.patron = newPatron(urls, 0)
-	mustSucceed(t, d.patron.open(t.Context(), "reference", "What is this mountain?"))
+	d.patron = demotest.NewPatron(urls, 0)
+	mustSucceed(t, d.patron.Open(t.Context(), "reference", "What is this mountain?"))
 	d.post()
 	return d
 }
@@ -75,7 +76,7 @@ func (g *rig) restartWith(program string, nodes ...int) {
 	}
 	for _, i := range nodes {
 		g.nodes[i].program = program
-		g.nodes[i].log = &lockedFile{}
+		g.nodes[i].log = &demotest.Log{}
 		g.start(i)
 	}
 }
@@ -86,7 +87,7 @@ func (g *rig) serveWith(program string, nodes ...int) {
 	g.restartWith(program, nodes...)
 	for _, i := range nodes {
 		if exited := g.waitReadyOrExit(i); exited {
-			g.t.Fatalf("%s has exited: %s", g.nodes[i].id, lastLine(g.nodes[i].log.tail()))
+			g.t.Fatalf("%s has exited: %s", g.nodes[i].id, lastLine(g.nodes[i].log.Tail()))
 		}
 	}
 }
@@ -171,7 +172,7 @@ func (g *rig) setHold(i int, on bool) {
 func (d *oldDesk) post() {
 	d.t.Helper()
 	for range 3 {
-		mustSucceed(d.t, d.patron.post(d.t.Context(), "Message "+newID()))
+		mustSucceed(d.t, d.patron.Post(d.t.Context(), "Message "+demotest.NewID()))
 	}
 }
 
@@ -186,20 +187,20 @@ func (d *oldDesk) assertWhole(nodes ...int) {
 }
 
 // assertHistory checks that the node at url has each of a patron's acknowledged messages once.
-func assertHistory(t *testing.T, p *patron, url string) {
+func assertHistory(t *testing.T, p *demotest.Patron, url string) {
 	t.Helper()
-	last := p.acked[len(p.acked)-1]
+	last := p.Acked[len(p.Acked)-1]
 
-	var events []event
+	var events []demotest.Event
 	mustSucceed(t, poll(func() (err error) {
-		events, err = p.history(t.Context(), url)
-		if err == nil && (len(events) == 0 || events[len(events)-1].Seq < last.seq) {
-			return fmt.Errorf("%s lacks the events up to %d", url, last.seq)
+		events, err = p.History(t.Context(), url)
+		if err == nil && (len(events) == 0 || events[len(events)-1].Seq < last.Seq) {
+			return fmt.Errorf("%s lacks the events up to %d", url, last.Seq)
 		}
 		return err
 	}))
 
-	for _, objection := range checkHistory(p.acked, events) {
+	for _, objection := range demotest.CheckHistory(p.Acked, events) {
 		t.Errorf("%s: %s", url, objection)
 	}
 }
@@ -213,7 +214,7 @@ func (d *oldDesk) assertConverted() {
 		d.t.Error(objection)
 	}
 	for _, p := range d.nodes {
-		assertVerifies(d.t, "--dir", p.dir)
+		demotest.AssertVerifies(d.t, "--dir", p.dir)
 	}
 }
 
@@ -244,7 +245,7 @@ func (d *oldDesk) assertRefuses(program string, i int, phrases ...string) {
 	}
 
 	// An old release that refuses a pending snapshot logs why, but exits with Raft's error.
-	message := p.log.tail()
+	message := p.log.Tail()
 	if program == d.current {
 		message = lastLine(message)
 	}
@@ -260,13 +261,13 @@ func (d *oldDesk) assertWaits(i int, phrases ...string) {
 	p := d.nodes[i]
 	mustSucceed(d.t, poll(func() error {
 		if !d.alive(i) {
-			d.t.Fatalf("%s has exited, want it to wait: %s", p.id, lastLine(p.log.tail()))
+			d.t.Fatalf("%s has exited, want it to wait: %s", p.id, lastLine(p.log.Tail()))
 		}
 		if !containsAll(p.log.String(), phrases) {
 			return fmt.Errorf("the log of %s lacks %q", p.id, phrases)
 		}
 
-		code, out, errs := refdesk(d.t, "status", "--dir", p.dir)
+		code, out, errs := demotest.Run(d.t, "status", "--dir", p.dir)
 		if code != 1 || !containsAll(out+errs, phrases) {
 			return fmt.Errorf("status of %s: got exit %d and %q, want exit 1 and %q", p.id, code, out+errs, phrases)
 		}

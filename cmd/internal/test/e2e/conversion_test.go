@@ -14,6 +14,7 @@ import (
 	domain "refdesk/cluster/desk"
 	"refdesk/cluster/lib/testenv"
 	"refdesk/cmd/internal/test/compat"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // convertedReleases are the first and the last release whose desks are converted.
@@ -50,7 +51,7 @@ func TestConversionUnderLoad(t *testing.T) {
 }
 
 func convertUnderLoad(t *testing.T, g *mailRig, patron string, kill bool) {
-	current := binary(t)
+	current := demotest.Binary(t)
 	ticket := g.ask(0, patron)
 	oldEmail := g.answer(0, ticket)
 	x := &trial{rig: g.rig, traffic: startTraffic(g.rig, timeout)}
@@ -97,7 +98,7 @@ func convertUnderLoad(t *testing.T, g *mailRig, patron string, kill bool) {
 
 	x.join("late")
 	for _, p := range g.nodes {
-		assertVerifies(t, "--dir", p.dir)
+		demotest.AssertVerifies(t, "--dir", p.dir)
 	}
 
 	result := x.traffic.check()
@@ -114,21 +115,21 @@ func TestConversionOfDemoCluster(t *testing.T) {
 		t.Run(release.Version, func(t *testing.T) {
 			t.Parallel()
 			r := startProgram(t, releaseBinary(t, release), 3, "--set", "clocks.patron_gone=1h")
-			operator := newWriter(t, r.desk, "ana", "", 0)
+			operator := newWriter(t, r.Desk, "ana", "", 0)
 			operator.signIn(t)
-			r.until("the department is online", func() error { return checkOnline(http.DefaultClient, r.Nodes[0].HTTP) })
-			p := newPatron([]string{r.Nodes[0].HTTP}, 0)
-			mustSucceed(t, p.open(t.Context(), "reference", "What is this mountain?"))
+			r.Until("the department is online", func() error { return demotest.CheckOnline(http.DefaultClient, r.Nodes[0].HTTP) })
+			p := demotest.NewPatron([]string{r.Nodes[0].HTTP}, 0)
+			mustSucceed(t, p.Open(t.Context(), "reference", "What is this mountain?"))
 			operator.close()
 
-			r.stop()
-			r.program = binary(t)
-			r.launch()
+			r.Stop()
+			r.Program = demotest.Binary(t)
+			r.Launch()
 
-			mustSucceed(t, p.post(t.Context(), "The one with the snow."))
+			mustSucceed(t, p.Post(t.Context(), "The one with the snow."))
 			for i, n := range r.Nodes {
 				assertHistory(t, p, n.HTTP)
-				assertVerifies(t, "--dir", r.data(i))
+				demotest.AssertVerifies(t, "--dir", r.DataDir(i))
 			}
 		})
 	}

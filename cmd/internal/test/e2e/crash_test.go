@@ -12,6 +12,7 @@ import (
 	"refdesk/cluster/lib/testenv"
 	"refdesk/cluster/store"
 	"refdesk/cmd/internal/test/compat"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // crashAfter calls work, and then kills the only node as if it had flushed none of that to its database.
@@ -32,7 +33,7 @@ func (g *rig) crashAfter(powerCut bool, work func()) {
 	if powerCut {
 		mustSucceed(g.t, os.Remove(filepath.Join(p.dir, store.ReachedFile)))
 	}
-	p.log = &lockedFile{}
+	p.log = &demotest.Log{}
 }
 
 func forEachCrash(t *testing.T, test func(t *testing.T, powerCut bool)) {
@@ -46,7 +47,7 @@ func forEachCrash(t *testing.T, test func(t *testing.T, powerCut bool)) {
 // the database lacks.
 func TestCrashRepeatsNoEmailAndKeepsSearch(t *testing.T) {
 	forEachCrash(t, func(t *testing.T, powerCut bool) {
-		g := newMailRig(t, 1, binary(t))
+		g := newMailRig(t, 1, demotest.Binary(t))
 		waitFound := func(patron string) {
 			testenv.Eventually(t, "search finds "+patron, func() bool {
 				return strings.Contains(g.staffPage(0, "/search?q="+patron), "Where is the")
@@ -83,7 +84,7 @@ func TestCrashRepeatsNoEmailAndKeepsSearch(t *testing.T) {
 // The database knows nothing of two emails that have been filed.
 func TestCrashSweepsNoEmail(t *testing.T) {
 	forEachCrash(t, func(t *testing.T, powerCut bool) {
-		g := newSweepRig(t, 1, binary(t))
+		g := newSweepRig(t, 1, demotest.Binary(t))
 		g.write("ann")
 		g.waitDone("ann")
 		g.crashAfter(powerCut, func() {
@@ -102,7 +103,7 @@ func TestCrashSweepsNoEmail(t *testing.T) {
 func TestKillAfterKeyRotation(t *testing.T) {
 	testenv.SkipIfShort(t)
 	t.Parallel()
-	g := newRig(t, 1, binary(t), false, nil, growableFlags(t, 1)...)
+	g := newRig(t, 1, demotest.Binary(t), false, nil, growableFlags(t, 1)...)
 	dir := g.nodes[0].dir
 	g.mustRun("rekey", "--dir", dir)
 
@@ -113,7 +114,7 @@ func TestKillAfterKeyRotation(t *testing.T) {
 	if _, err := os.Stat(filepath.Join(dir, "new-key.json")); !errors.Is(err, os.ErrNotExist) {
 		t.Errorf("the pending key: got %v, want no file", err)
 	}
-	assertVerifies(t, "--dir", dir)
+	demotest.AssertVerifies(t, "--dir", dir)
 }
 
 func TestRollBackAfterKill(t *testing.T) {

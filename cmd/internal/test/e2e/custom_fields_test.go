@@ -14,6 +14,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 	"refdesk/gateway/web/webtest"
 )
 
@@ -66,7 +67,7 @@ func TestBrowserFieldsAndRecordedQuestions(t *testing.T) {
 
 	open("/board")
 	staff.press("Start shift")
-	if err := poll(func() error { return checkOnline(http.DefaultClient, patronURL) }); err != nil {
+	if err := poll(func() error { return demotest.CheckOnline(http.DefaultClient, patronURL) }); err != nil {
 		t.Fatal(err)
 	}
 
@@ -130,14 +131,14 @@ func serveNewDesk(t *testing.T) string {
 	t.Helper()
 	base := testenv.Ports(t, 2)
 	dir := filepath.Join(t.TempDir(), "desk")
-	code, out, errs := refdesk(t, "init", dir, "--http", addressAt(base), "--xmpp", addressAt(base+1))
+	code, out, errs := demotest.Run(t, "init", dir, "--http", addressAt(base), "--xmpp", addressAt(base+1))
 	invitation := regexp.MustCompile(`http://\S+/link/\S+`).FindString(out)
 	if code != 0 || invitation == "" {
 		t.Fatalf("init: got exit %d, %s%s, want an invitation link", code, out, errs)
 	}
 
-	node := testenv.Command(binary(t), "serve", "-c", filepath.Join(dir, "refdesk.toml"))
-	node.Env = append(node.Environ(), "TZ="+serverZone)
+	node := testenv.Command(demotest.Binary(t), "serve", "-c", filepath.Join(dir, "refdesk.toml"))
+	node.Env = append(node.Environ(), "TZ="+demotest.ServerZone)
 	if err := node.Start(); err != nil {
 		t.Fatal(err)
 	}

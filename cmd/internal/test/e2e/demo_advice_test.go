@@ -9,11 +9,12 @@ import (
 	"testing"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 func assertCLIError(t *testing.T, args []string, wants ...string) {
 	t.Helper()
-	code, _, got := refdesk(t, args...)
+	code, _, got := demotest.Run(t, args...)
 	for _, want := range wants {
 		if code != 1 || !strings.Contains(got, want) {
 			t.Errorf("refdesk %q = exit %d, %q; want exit 1 and %q", args, code, got, want)
@@ -41,16 +42,16 @@ func TestDemoSaysWhatToType(t *testing.T) {
 	}
 
 	// The command that a second demo prints starts it.
-	_, _, advice := refdesk(t, r.flags...)
+	_, _, advice := demotest.Run(t, r.Flags...)
 	_, command, ok := strings.Cut(advice, "start the demo with: ")
 	if !ok {
 		t.Fatalf("error of a second demo = %q, want a command", advice)
 	}
-	second := &runningDemo{t: t, program: r.program, flags: strings.Fields(command)[1:], log: &lockedFile{}}
-	t.Cleanup(second.stop)
-	second.launch()
-	second.stop()
-	r.stop()
+	second := &runningDemo{&demotest.Demo{T: t, Program: r.Program, Flags: strings.Fields(command)[1:], Log: &demotest.Log{}}}
+	t.Cleanup(second.Stop)
+	second.Launch()
+	second.Stop()
+	r.Stop()
 
 	args := []string{"demo", "--dir", r.Dir, "--xmpp=", "--https", addressAt(port + 1), "--smtp", addressAt(port + 2)}
 	assertCLIError(t, append(args, "--http", addressAt(port), "--nodes", "3"), "a demo of 1 node for", "--nodes 3 --dir "+r.Dir+"-3\n")
@@ -61,11 +62,11 @@ func TestDemoStatusAsksAnotherNode(t *testing.T) {
 	testenv.SkipIfShort(t)
 	t.Parallel()
 	r := start(t, 3)
-	r.kill(0)
+	r.Kill(0)
 
-	if _, out, errs := refdesk(t, "status", "--dir", r.Dir); !strings.Contains(out, "Reporting node: n1.") {
+	if _, out, errs := demotest.Run(t, "status", "--dir", r.Dir); !strings.Contains(out, "Reporting node: n1.") {
 		t.Errorf("status = %s%s, want n1's", out, errs)
 	}
-	assertCLIError(t, []string{"status", "--dir", r.data(0)}, "no desk is running")
-	assertCLIError(t, []string{"staff", "list", "--dir", r.Dir}, "--dir "+r.data(1))
+	assertCLIError(t, []string{"status", "--dir", r.DataDir(0)}, "no desk is running")
+	assertCLIError(t, []string{"staff", "list", "--dir", r.Dir}, "--dir "+r.DataDir(1))
 }

@@ -24,7 +24,7 @@ func TestBrowserDemoPatronAsksForAna(t *testing.T) {
 	}
 
 	staff := startBrowser(t, r.Staff)
-	staff.signIn(r.operator(t, "ana"))
+	staff.signIn(r.Operator(t, "ana"))
 	staff.wait("Start is shown", `$("start")`)
 	staff.Do(phone, chromedp.Navigate(r.Staff+"/devices"))
 	staff.typeInto("signature", "")

@@ -9,6 +9,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // TestBrowserDemoEmailWalkthrough follows the demo's Outbox from a patron's email to their threaded answer.
@@ -16,7 +17,7 @@ func TestBrowserDemoEmailWalkthrough(t *testing.T) {
 	testenv.Integration(t)
 	r := start(t, 1, "--set", "clocks.mail_hold=10s")
 	staff := startBrowser(t, r.Staff)
-	staff.signIn(r.operator(t, "ana"))
+	staff.signIn(r.Operator(t, "ana"))
 	staff.wait("Start is shown", `$("start")`)
 
 	find := func(selector string) string { return `document.querySelector("` + selector + `")` }
@@ -56,7 +57,7 @@ func TestBrowserDemoEmailWalkthrough(t *testing.T) {
 	click("main form .main")
 	staff.wait("the answer is threaded", find(".entry.staff ~ .entry.patron")+`?.textContent.includes("Thank you!")`)
 
-	if _, got, _ := refdesk(t, "status", "--json", "--dir", r.Dir); strings.Contains(got, "not delivered") && !strings.Contains(got, " 0 not delivered") {
+	if _, got, _ := demotest.Run(t, "status", "--json", "--dir", r.Dir); strings.Contains(got, "not delivered") && !strings.Contains(got, " 0 not delivered") {
 		t.Errorf("status = %s, want captured email to count as delivered", got)
 	}
 }

@@ -15,22 +15,22 @@ func TestDemoExplainsKilledNodes(t *testing.T) {
 	t.Parallel()
 	r := start(t, 3)
 
-	r.kill(0)
+	r.Kill(0)
 	advice := regexp.MustCompile(`To start n0 again.*\n +(.*)\n`)
-	testenv.Eventually(t, "the demo says how to restart", func() bool { return advice.MatchString(r.log.tail()) })
+	testenv.Eventually(t, "the demo says how to restart", func() bool { return advice.MatchString(r.Log.Tail()) })
 
-	restarted := testenv.Command("sh", "-c", "exec "+advice.FindStringSubmatch(r.log.tail())[1])
+	restarted := testenv.Command("sh", "-c", "exec "+advice.FindStringSubmatch(r.Log.Tail())[1])
 	if err := restarted.Start(); err != nil {
 		t.Fatal(err)
 	}
-	r.own["n0"] = restarted
-	r.waitReady(0)
+	r.Own["n0"] = restarted
+	r.WaitReady(0)
 
 	for i := range r.Nodes {
-		r.kill(i)
+		r.Kill(i)
 	}
-	<-r.done
-	if got, want := r.log.tail(), "run the demo again"; !strings.Contains(got, want) {
+	<-r.Done
+	if got, want := r.Log.Tail(), "run the demo again"; !strings.Contains(got, want) {
 		t.Errorf("output = %q, want it to contain %q", got, want)
 	}
 }

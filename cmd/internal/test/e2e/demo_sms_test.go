@@ -15,7 +15,7 @@ func TestBrowserDemoSMSWalkthrough(t *testing.T) {
 	testenv.Integration(t)
 	r := start(t, 1, "--set", "clocks.mail_hold=1s")
 	staff := startBrowser(t, r.Staff)
-	staff.signIn(r.operator(t, "ana"))
+	staff.signIn(r.Operator(t, "ana"))
 	staff.wait("Start is shown", `$("start")`)
 
 	find := func(selector string) string { return `document.querySelector("` + selector + `")` }

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 func TestDepartmentRequiresTagOnceItHasTags(t *testing.T) {
@@ -35,13 +36,13 @@ func TestDepartmentRequiresTagOnceItHasTags(t *testing.T) {
 		{"set law --name Law", true},
 	} {
 		args := strings.Fields("dept " + step.command)
-		if code, _, stderr := refdesk(t, append(args, "--dir", r.Dir)...); code != 0 {
+		if code, _, stderr := demotest.Run(t, append(args, "--dir", r.Dir)...); code != 0 {
 			t.Fatalf("dept %s: exit %d, %q; want 0", step.command, code, stderr)
 		}
 
 		var got []department
 		want := department{args[2], step.want}
-		_, out, _ := refdesk(t, "dept", "list", "--json", "--dir", r.Dir)
+		_, out, _ := demotest.Run(t, "dept", "list", "--json", "--dir", r.Dir)
 		if err := json.Unmarshal([]byte(out), &got); err != nil || !slices.Contains(got, want) {
 			t.Errorf("departments after %q = %+v, %v; want them to include %+v", step.command, got, err, want)
 		}

@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
@@ -22,7 +23,7 @@ func TestPatronDirectory(t *testing.T) {
 	testenv.Integration(t)
 	t.Parallel()
 	r := start(t, 3, "--staff", "1")
-	ana := xmpptest.StartSlixmpp(t, r.login("ana", 1))
+	ana := xmpptest.StartSlixmpp(t, r.Login("ana", 1))
 	bot := "desk@" + r.ChatDomain
 	file := filepath.Join(t.TempDir(), "patrons.csv")
 	rows := "Nachname;Vorname;E-Mail;Ausweisnummer\r\n;;nobody@library.test;1\r\nQuilldriver;Ad\xe9le;adele@library.test;0042\r\n"
@@ -34,8 +35,8 @@ func TestPatronDirectory(t *testing.T) {
 	}
 	patrons := func(node int, want string, args ...string) {
 		t.Helper()
-		r.until("refdesk patrons "+args[0], func() error { // at first the desk's nodes have to know of each other's version
-			code, out, errs := refdesk(t, append(append([]string{"patrons"}, args...), "--dir", r.data(node))...)
+		r.Until("refdesk patrons "+args[0], func() error { // at first the desk's nodes have to know of each other's version
+			code, out, errs := demotest.Run(t, append(append([]string{"patrons"}, args...), "--dir", r.DataDir(node))...)
 			if code != 0 || !strings.Contains(out, want) {
 				return fmt.Errorf("exit %d, %q, %q; want %q", code, out, errs, want)
 			}
@@ -58,7 +59,7 @@ func TestPatronDirectory(t *testing.T) {
 		return
 	}
 	for i := range r.Nodes {
-		r.until("the patrons leave the disk", func() error { return holdsNo(filepath.Join(r.data(i), "blobs"), "Quilldriver") })
+		r.Until("the patrons leave the disk", func() error { return holdsNo(filepath.Join(r.DataDir(i), "blobs"), "Quilldriver") })
 	}
 }
 

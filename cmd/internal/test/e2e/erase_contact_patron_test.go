@@ -15,6 +15,7 @@ import (
 	domain "refdesk/cluster/desk"
 	"refdesk/cluster/lib/testenv"
 	"refdesk/cmd/internal/ctl"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // erasureDesk is a single node, with an admin who is signed in.
@@ -29,7 +30,7 @@ func startErasureDesk(t *testing.T) erasureDesk {
 	t.Parallel()
 	d := erasureDesk{start(t, 1), t, newWebClient(t)}
 	d.run(0, "", "staff", "set", "lena", "--role", "admin")
-	d.admin.signIn(d.Nodes[0], d.operator(t, "lena"))
+	d.admin.signIn(d.Nodes[0], d.Operator(t, "lena"))
 	return d
 }
 
@@ -43,7 +44,7 @@ func (d erasureDesk) post(path string, pairs ...string) {
 // run checks a command's exit code and output.
 func (d erasureDesk) run(wantCode int, want string, args ...string) {
 	d.t.Helper()
-	code, out, errs := refdesk(d.t, append(args, "--dir", d.data(0))...)
+	code, out, errs := demotest.Run(d.t, append(args, "--dir", d.DataDir(0))...)
 	if code != wantCode || !strings.Contains(out+errs, want) {
 		d.t.Fatalf("%v: got exit code %d and %s%s, want %d and %q", args, code, out, errs, wantCode, want)
 	}
@@ -66,7 +67,7 @@ func TestErasureReachesNoticeDraftAndLink(t *testing.T) {
 	reference := d.referenceDepartment()
 	reference.StaffNotice = "Call Ada Quillfeather back"
 	reference.StaffNoticeUntil = domain.TimeOf(time.Now().Add(24 * time.Hour))
-	if err := ctl.Call(t.Context(), d.data(0), "department set", reference, nil); err != nil {
+	if err := ctl.Call(t.Context(), d.DataDir(0), "department set", reference, nil); err != nil {
 		t.Fatal(err)
 	}
 	d.post("/faqs/new", "slug", "who", "question", "Who knows?", "answer", "Ask Ada **Quillfeather** upstairs.", "state", "draft")

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // Two imported tickets are merged and get a note and a forward. One patron is then exported and erased,
@@ -20,14 +21,14 @@ func TestErasureAfterMergeAndImport(t *testing.T) {
 	t.Parallel()
 	r := start(t, 1)
 	lena := newWebClient(t)
-	lena.signIn(r.Nodes[0], r.operator(t, "lena"))
+	lena.signIn(r.Nodes[0], r.Operator(t, "lena"))
 
 	post := func(path string, pairs ...string) {
 		lena.send(nodeURL(r.Nodes[0], "staff.localhost", path), "", nil, pairs...)
 	}
 	run := func(want string, args ...string) {
 		t.Helper()
-		code, out, errs := refdesk(t, append(args, "--dir", r.data(0))...)
+		code, out, errs := demotest.Run(t, append(args, "--dir", r.DataDir(0))...)
 		t.Log(out, errs)
 		if code != 0 || !strings.Contains(out+errs, want) {
 			t.Fatalf("%v: got exit code %d, want 0 and %q", args, code, want)
@@ -83,7 +84,7 @@ func TestErasureNamesWhatItKeeps(t *testing.T) {
 	t.Parallel()
 	r := start(t, 1)
 	lena := newWebClient(t)
-	lena.signIn(r.Nodes[0], r.operator(t, "lena"))
+	lena.signIn(r.Nodes[0], r.Operator(t, "lena"))
 
 	file := filepath.Join(t.TempDir(), "tickets.csv")
 	rows := "Ticket ID,Created,Subject,Status,Name,Email,Description\n" +
@@ -96,12 +97,12 @@ func TestErasureNamesWhatItKeeps(t *testing.T) {
 	lena.send(nodeURL(r.Nodes[0], "staff.localhost", "/tickets/2/merge"), "", nil, "into", "1")
 	lena.send(nodeURL(r.Nodes[0], "staff.localhost", "/tickets/1/note"), "", nil, "text", "Divorce records from Blackfen are upstairs")
 
-	_, _, preview := refdesk(t, "erase", "--name", "Ann Lee", "--dir", r.data(0))
+	_, _, preview := demotest.Run(t, "erase", "--name", "Ann Lee", "--dir", r.DataDir(0))
 	if want := "ticket 2: Mary Ann Lee wants 4821.5 for «Ann Lee» (4821)"; !strings.Contains(preview, want) {
 		t.Errorf("got %s, want %q", preview, want)
 	}
 
-	_, out, errs := refdesk(t, "erase", "--person", "ann@patron.test", "--name", "Ann Lee", "--card", "4821", "--yes", "--dir", r.data(0))
+	_, out, errs := demotest.Run(t, "erase", "--person", "ann@patron.test", "--name", "Ann Lee", "--card", "4821", "--yes", "--dir", r.DataDir(0))
 	for _, want := range []string{"Similar name: Mary Ann Lee, in ticket 2", "Similar number: 4821.5", "in:\n- ticket 2\n"} {
 		if !strings.Contains(errs+out, want) {
 			t.Errorf("got %s, want %q", errs+out, want)
@@ -109,7 +110,7 @@ func TestErasureNamesWhatItKeeps(t *testing.T) {
 	}
 	waitForStaffPage(r, lena, "/tickets/2", "Mary Ann Lee wants 4821.5 for [redacted] ([redacted])")
 
-	_, out, _ = refdesk(t, "erase", "--list", "--json", "--dir", r.data(0))
+	_, out, _ = demotest.Run(t, "erase", "--list", "--json", "--dir", r.DataDir(0))
 	if want := `"review":{"tickets":[2]}`; !strings.Contains(strings.Join(strings.Fields(out), ""), want) {
 		t.Errorf("got %s, want %s", out, want)
 	}

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // Erasure removes a patron's chat, email and attachment from every node's disk, including a node that
@@ -25,32 +26,32 @@ func TestErasedPersonIsOnNoDisk(t *testing.T) {
 	r := start(t, 3)
 	data := func(i int) string { return filepath.Join(r.Dir, r.Nodes[i].ID, "data") }
 	has := func(i int) (bool, string) {
-		code, out, errs := refdesk(t, "verify", "--erased", word, "--dir", data(i))
+		code, out, errs := demotest.Run(t, "verify", "--erased", word, "--dir", data(i))
 		return code != 0, out + errs
 	}
-	ana := newWriter(t, r.desk, "ana", "1", 1)
+	ana := newWriter(t, r.Desk, "ana", "1", 1)
 	ctx := context.Background()
 	if err := ana.post(ctx, "desk@"+r.ChatDomain, "on"); err != nil {
 		t.Fatal(err)
 	}
-	r.until("the department is online", func() error { return checkOnline(http.DefaultClient, r.Nodes[0].HTTP) })
+	r.Until("the department is online", func() error { return demotest.CheckOnline(http.DefaultClient, r.Nodes[0].HTTP) })
 	address := "ada." + word + "@patron.test"
-	p := newPatron([]string{r.Nodes[0].HTTP}, 0)
+	p := demotest.NewPatron([]string{r.Nodes[0].HTTP}, 0)
 	err := errors.Join(
-		p.openAs(ctx, "reference", "I am a "+word+", have you the scores?", map[string]string{"name": "Ada " + word, "email": address}),
-		p.post(ctx, "For "+word+"s of any age."),
+		p.OpenAs(ctx, "reference", "I am a "+word+", have you the scores?", map[string]string{"name": "Ada " + word, "email": address}),
+		p.Post(ctx, "For "+word+"s of any age."),
 		smtp.SendMail(r.SMTP, nil, address, []string{"help@localhost"}, []byte(strings.ReplaceAll(mailWith(address, word), "\n", "\r\n"))),
 	)
 	if err != nil {
 		t.Fatal(err)
 	}
 	if err := errors.Join(
-		ana.post(ctx, "desk@"+r.ChatDomain, p.chat), ana.post(ctx, ana.chat, "!note write to "+address), ana.post(ctx, "ben@"+r.Domain, "ask "+address),
+		ana.post(ctx, "desk@"+r.ChatDomain, p.Chat), ana.post(ctx, ana.chat, "!note write to "+address), ana.post(ctx, "ben@"+r.Domain, "ask "+address),
 	); err != nil {
 		t.Fatal(err)
 	}
 	for i := range r.Nodes {
-		r.until("the word is on "+r.Nodes[i].ID, func() error {
+		r.Until("the word is on "+r.Nodes[i].ID, func() error {
 			if found, _ := has(i); !found {
 				return errors.New("it is not")
 			}
@@ -58,9 +59,9 @@ func TestErasedPersonIsOnNoDisk(t *testing.T) {
 		})
 	}
 
-	r.kill(2)
+	r.Kill(2)
 	began := time.Now()
-	code, out, errs := refdesk(t, "erase", "--person", address, "--yes", "--json", "--dir", data(0))
+	code, out, errs := demotest.Run(t, "erase", "--person", address, "--yes", "--json", "--dir", data(0))
 	var got struct {
 		Chats, Tickets, Files int
 		Nodes                 []struct{ ID, Done string }
@@ -69,7 +70,7 @@ func TestErasedPersonIsOnNoDisk(t *testing.T) {
 		t.Fatalf("erase: exit %d, %v: %s%s", code, err, out, errs)
 	}
 	for i := range 2 {
-		r.until("the word is gone from "+r.Nodes[i].ID, func() error {
+		r.Until("the word is gone from "+r.Nodes[i].ID, func() error {
 			if found, where := has(i); found {
 				return errors.New(where)
 			}
@@ -77,14 +78,14 @@ func TestErasedPersonIsOnNoDisk(t *testing.T) {
 		})
 	}
 	t.Logf("erased everywhere after %s", time.Since(began))
-	r.restart(2)
+	r.Restart(2)
 	if found, where := has(2); found {
 		t.Errorf("%s serves and has it: %s", r.Nodes[2].ID, where)
 	}
-	if code, out, errs := refdesk(t, "erase", "--list", "--dir", data(1)); code != 0 || strings.Contains(out, "waiting") || strings.Contains(out, word) {
+	if code, out, errs := demotest.Run(t, "erase", "--list", "--dir", data(1)); code != 0 || strings.Contains(out, "waiting") || strings.Contains(out, word) {
 		t.Errorf("the list: exit %d, %s%s", code, out, errs)
 	}
-	assertVerifies(t, "--dir", data(0))
+	demotest.AssertVerifies(t, "--dir", data(0))
 }
 
 // A rejected question exists only in the Raft log. Erasure must remove it from there too.
@@ -94,20 +95,20 @@ func TestRefusedQuestionCanBeErased(t *testing.T) {
 	const address = "eve.glockenspieler@patron.test"
 	r := start(t, 1)
 	data := filepath.Join(r.Dir, r.Nodes[0].ID, "data")
-	p := newPatron([]string{r.Nodes[0].HTTP}, 0)
-	if err := p.openAs(t.Context(), "reference", "Is anybody there?", map[string]string{"email": address}); err == nil || !strings.Contains(err.Error(), "409") {
+	p := demotest.NewPatron([]string{r.Nodes[0].HTTP}, 0)
+	if err := p.OpenAs(t.Context(), "reference", "Is anybody there?", map[string]string{"email": address}); err == nil || !strings.Contains(err.Error(), "409") {
 		t.Fatalf("nobody is there, and the chat begins: %v", err)
 	}
-	if code, out, errs := refdesk(t, "verify", "--erased", address, "--dir", data); code != 1 || !strings.Contains(out+errs, "log") {
+	if code, out, errs := demotest.Run(t, "verify", "--erased", address, "--dir", data); code != 1 || !strings.Contains(out+errs, "log") {
 		t.Fatalf("the log doesn't have it: exit %d, %s%s", code, out, errs)
 	}
-	if code, out, errs := refdesk(t, "erase", "--person", address, "--yes", "--quiet", "--dir", data); code != 0 || !strings.Contains(out, "Erased: no records.") {
+	if code, out, errs := demotest.Run(t, "erase", "--person", address, "--yes", "--quiet", "--dir", data); code != 0 || !strings.Contains(out, "Erased: no records.") {
 		t.Errorf("erase: exit %d, %s%s", code, out, errs)
 	}
-	if code, out, errs := refdesk(t, "verify", "--erased", address, "--dir", data); code != 0 {
+	if code, out, errs := demotest.Run(t, "verify", "--erased", address, "--dir", data); code != 0 {
 		t.Errorf("after the erasure: exit %d, %s%s", code, out, errs)
 	}
-	if code, _, errs := refdesk(t, "erase", "--person", address, "--yes", "--quiet", "--dir", data); code != 1 || !strings.Contains(errs, "nothing to erase") {
+	if code, _, errs := demotest.Run(t, "erase", "--person", address, "--yes", "--quiet", "--dir", data); code != 1 || !strings.Contains(errs, "nothing to erase") {
 		t.Errorf("once more: exit %d, %s", code, errs)
 	}
 }

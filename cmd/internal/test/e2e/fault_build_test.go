@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // edit replaces a part of a source file for one build; the file itself stays as it is.
@@ -74,7 +75,7 @@ func (v *variants) overlaid(t testing.TB, name string, write func(dir string)) s
 	t.Helper()
 	testenv.Integration(t)
 	testenv.NeedRealClock(t) // a build takes one overlay
-	out := binary(t) + "-" + name
+	out := demotest.Binary(t) + "-" + name
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	if path := v.built[name]; path != "" {

@@ -16,6 +16,7 @@ import (
 
 	domain "refdesk/cluster/desk"
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // changeFaults returns what an administrator does to a desk while it works.
@@ -45,7 +46,7 @@ func changeFaults() []fault {
 
 // growth returns what is missing for a desk to grow, or "".
 func growth(t testing.TB) string {
-	said, _ := testenv.Command(binary(t), "-h").CombinedOutput()
+	said, _ := testenv.Command(demotest.Binary(t), "-h").CombinedOutput()
 	if !regexp.MustCompile(`(?m)^\s*(refdesk )?join\b`).Match(said) {
 		return "refdesk join"
 	}
@@ -101,7 +102,7 @@ func (x *trial) join(id string) {
 		x.t.Fatalf("refdesk join says %q", said)
 	}
 	x.nodes = append(x.nodes, &process{
-		id: id, file: file[1], dir: filepath.Join(filepath.Dir(file[1]), "data"), url: "http://" + addr(0), log: &lockedFile{},
+		id: id, file: file[1], dir: filepath.Join(filepath.Dir(file[1]), "data"), url: "http://" + addr(0), log: &demotest.Log{},
 	})
 	x.start(len(x.nodes) - 1)
 	x.waitReady(len(x.nodes) - 1)

@@ -24,6 +24,7 @@ import (
 	"refdesk/cmd/internal/node/keyring"
 	"refdesk/cmd/internal/node/searcher"
 	"refdesk/cmd/internal/test/compat"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // TestFaultyConversion converts desks of the release before the last under failures. A desk is converted
@@ -202,7 +203,7 @@ func (d *oldDesk) restartOnceEach() {
 				continue
 			}
 			if p.cmd.ProcessState.Exited() {
-				d.t.Fatalf("%s has exited, want it to be killed: %s", p.id, lastLine(p.log.tail()))
+				d.t.Fatalf("%s has exited, want it to be killed: %s", p.id, lastLine(p.log.Tail()))
 			}
 
 			restarted[i] = true
@@ -284,7 +285,7 @@ func (d *oldDesk) startInEachOrder() {
 // restartOneAtATime upgrades as `systemctl restart` does: it waits for READY=1 after each start.
 func (d *oldDesk) restartOneAtATime() {
 	for i, p := range d.nodes {
-		socket := "@refdesk-test-" + newID()
+		socket := "@refdesk-test-" + demotest.NewID()
 		manager, err := net.ListenPacket("unixgram", socket)
 		mustSucceed(d.t, err)
 		defer manager.Close()
@@ -513,11 +514,11 @@ func (d *oldDesk) upgradeEmptyLogs() {
 
 func (d *oldDesk) upgradeDuringErasure() {
 	const word = "xylophonist"
-	operator := newWriter(d.t, d.desk, "ana", "", 0)
+	operator := newWriter(d.t, d.Desk, "ana", "", 0)
 	operator.signIn(d.t)
-	mustSucceed(d.t, poll(func() error { return checkOnline(d.client, d.nodes[0].url) }))
-	erased := newPatron(d.patron.nodes, 0)
-	mustSucceed(d.t, erased.openAs(d.t.Context(), "reference", "I am a "+word, map[string]string{"email": word + "@patron.test"}))
+	mustSucceed(d.t, poll(func() error { return demotest.CheckOnline(d.client, d.nodes[0].url) }))
+	erased := demotest.NewPatron(d.patron.Nodes, 0)
+	mustSucceed(d.t, erased.OpenAs(d.t.Context(), "reference", "I am a "+word, map[string]string{"email": word + "@patron.test"}))
 	operator.close()
 	d.assertWhole(d.all()...)
 	assertExit(d.t, 1, "", "verify", "--erased", word, "--dir", d.nodes[0].dir)

@@ -130,7 +130,7 @@ func (x *trial) ended(i int, want string) {
 	if x.alive(i) {
 		return // which was noted
 	}
-	said := lastLine(x.nodes[i].log.tail())
+	said := lastLine(x.nodes[i].log.Tail())
 	if !strings.Contains(said, want) {
 		x.traffic.note(fmt.Sprintf("%s ended without a word of %q: %s", x.nodes[i].id, want, said))
 	}
@@ -215,7 +215,7 @@ func (x *trial) refused(i int, words []string, mend func()) (refused bool) {
 		x.remark("started")
 		return false
 	}
-	said := lastLine(x.nodes[i].log.tail())
+	said := lastLine(x.nodes[i].log.Tail())
 	if !slices.ContainsFunc(words, func(w string) bool { return strings.Contains(said, w) }) {
 		x.traffic.note(fmt.Sprintf("%s refused in other words: %s", x.nodes[i].id, said))
 	}

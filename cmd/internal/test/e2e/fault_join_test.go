@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // joinMoments returns what refdesk join says on its way; it is killed after each, and at once.
@@ -35,7 +36,7 @@ func (x *trial) newcomer(id string) newcomer {
 	return newcomer{
 		x,
 		[]string{"join", token, dir, "--id", id, "--cluster", addr(4), "--http", addr(0), "--xmpp", addr(2), "--url", "http://" + addr(0)},
-		&process{id: id, file: filepath.Join(dir, "refdesk.toml"), dir: filepath.Join(dir, "data"), url: "http://" + addr(0), log: &lockedFile{}},
+		&process{id: id, file: filepath.Join(dir, "refdesk.toml"), dir: filepath.Join(dir, "data"), url: "http://" + addr(0), log: &demotest.Log{}},
 	}
 }
 

@@ -21,11 +21,12 @@ import (
 
 	"refdesk/cluster/lib/testenv"
 	"refdesk/cmd/internal/ctl"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // rig is a cluster whose nodes the test can start, stop, partition and kill individually.
 type rig struct {
-	desk
+	demotest.Desk
 	t       testing.TB
 	nodes   []*process
 	net     *network // nil: all are in the test's own network
@@ -42,7 +43,7 @@ type process struct {
 	url     string
 	cmd     *exec.Cmd // nil = it doesn't run
 	done    chan struct{}
-	log     *lockedFile
+	log     *demotest.Log
 	env     []string
 	wrapped []string // words before the program's own, such as a tracer's
 	volume  *volume  // where the data or a part of it lies, if a fault needs it
@@ -54,11 +55,11 @@ type process struct {
 func newRig(t testing.TB, n int, program string, hosts bool, prepare func(*rig), flags ...string) *rig {
 	t.Helper()
 	r := startProgram(t, program, n, append(highLimitFlags(), flags...)...)
-	r.stop()
-	g := &rig{desk: r.desk, t: t, program: program, ports: map[string]int{}}
+	r.Stop()
+	g := &rig{Desk: r.Desk, t: t, program: program, ports: map[string]int{}}
 	for i, n := range r.Nodes {
 		file := n.Start[len(n.Start)-1]
-		p := &process{id: n.ID, file: file, dir: filepath.Join(filepath.Dir(file), "data"), log: &lockedFile{}}
+		p := &process{id: n.ID, file: file, dir: filepath.Join(filepath.Dir(file), "data"), log: &demotest.Log{}}
 		for _, addr := range []string{strings.TrimPrefix(n.HTTP, "http://"), n.XMPP, n.XMPPS} {
 			_, port, _ := net.SplitHostPort(addr)
 			g.ports[port] = i
@@ -67,7 +68,7 @@ func newRig(t testing.TB, n int, program string, hosts bool, prepare func(*rig),
 		p.url = "http://127.0.0.1:" + port
 		g.nodes = append(g.nodes, p)
 	}
-	g.client = &http.Client{Timeout: attempt, Transport: g.transport()}
+	g.client = &http.Client{Timeout: demotest.AttemptTimeout, Transport: g.transport()}
 	if hosts {
 		g.net = newNetwork(t, n)
 		g.move()
@@ -92,7 +93,7 @@ func (g *rig) cleanUp() {
 	}
 	if g.t.Failed() {
 		for _, p := range g.nodes {
-			g.t.Logf("log of %s:\n%s", p.id, p.log.tail())
+			g.t.Logf("log of %s:\n%s", p.id, p.log.Tail())
 		}
 	}
 }
@@ -222,7 +223,7 @@ func (g *rig) shutDown(i int) {
 // checkReady returns an error while node i can't commit.
 func (g *rig) checkReady(i int) error {
 	if !g.alive(i) {
-		return fmt.Errorf("%s has ended: %s", g.nodes[i].id, lastLine(g.nodes[i].log.tail()))
+		return fmt.Errorf("%s has ended: %s", g.nodes[i].id, lastLine(g.nodes[i].log.Tail()))
 	}
 	res, err := g.client.Get(g.nodes[i].url + "/readyz")
 	if err != nil {
@@ -266,7 +267,7 @@ type state struct {
 }
 
 func (g *rig) state(i int) (s state, err error) {
-	ctx, cancel := context.WithTimeout(context.Background(), attempt)
+	ctx, cancel := context.WithTimeout(context.Background(), demotest.AttemptTimeout)
 	defer cancel()
 	if !g.alive(i) {
 		return s, errors.New("it doesn't run")
@@ -343,9 +344,9 @@ func (x *trial) refuses(i int) {
 		x.traffic.note(fmt.Sprintf("%s is cut off: %v", x.nodes[i].id, err))
 		return
 	}
-	p := newPatron([]string{x.nodes[i].url}, 0)
-	p.client, p.patient = &http.Client{Transport: x.transport()}, 1500*time.Millisecond
-	if err := p.open(context.Background(), "reference", "Does a minority answer?"); err == nil {
+	p := demotest.NewPatron([]string{x.nodes[i].url}, 0)
+	p.Client, p.Timeout = &http.Client{Transport: x.transport()}, 1500*time.Millisecond
+	if err := p.Open(context.Background(), "reference", "Does a minority answer?"); err == nil {
 		x.traffic.note(x.nodes[i].id + " is cut off and acknowledges")
 	}
 }

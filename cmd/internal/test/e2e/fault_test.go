@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // fault is one row of the fault matrix: a failure injected in each round while patrons and staff
@@ -145,7 +146,7 @@ func (f *faultTable) add(r result) error {
 
 // run runs all rounds of a fault on one desk, and judges the result.
 func (f fault) run(t *testing.T, built *variants, s selection) result {
-	program := binary(t)
+	program := demotest.Binary(t)
 	if f.program != nil {
 		program = f.program(built, t)
 	}

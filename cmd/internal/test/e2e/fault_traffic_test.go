@@ -19,12 +19,13 @@ import (
 	domain "refdesk/cluster/desk"
 	"refdesk/cluster/sim"
 	"refdesk/cluster/store"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // traffic is patrons who write without a pause, staff who answer, and patrons' pages that follow, while a rig has faults.
 type traffic struct {
 	g       *rig
-	patrons []*patron
+	patrons []*demotest.Patron
 	writers []*writer
 	pages   []*page
 	stop    context.CancelFunc
@@ -68,20 +69,20 @@ func startTraffic(g *rig, patient time.Duration) *traffic {
 	for _, w := range c.writers { // somebody is there, or the department would be closed
 		w.signIn(g.t)
 	}
-	if err := poll(func() error { return checkOnline(c.g.client, c.g.nodes[0].url) }); err != nil {
+	if err := poll(func() error { return demotest.CheckOnline(c.g.client, c.g.nodes[0].url) }); err != nil {
 		g.t.Fatal(err)
 	}
 	for i := range trafficPatrons {
-		p := newPatron(urls, i)
-		p.client, p.patient = &http.Client{Transport: g.transport()}, patient
-		p.returns = i < len(urls) // so that there is somebody at every node when a fault sets in
-		if err := p.open(ctx, "reference", uniqueMessage(i, 0)); err != nil {
+		p := demotest.NewPatron(urls, i)
+		p.Client, p.Timeout = &http.Client{Transport: g.transport()}, patient
+		p.Returns = i < len(urls) // so that there is somebody at every node when a fault sets in
+		if err := p.Open(ctx, "reference", uniqueMessage(i, 0)); err != nil {
 			g.t.Fatal(err)
 		}
 		c.patrons = append(c.patrons, p)
 	}
 	for i, w := range c.writers {
-		w.chat = "c" + c.patrons[i].chat + "@" + g.ChatDomain
+		w.chat = "c" + c.patrons[i].Chat + "@" + g.ChatDomain
 		w.patient = patient
 		c.wg.Go(func() {
 			if err := w.write(ctx, "desk@"+g.ChatDomain); err != nil {
@@ -101,7 +102,7 @@ func startTraffic(g *rig, patient time.Duration) *traffic {
 }
 
 func (c *traffic) writer(account string, at int) *writer {
-	w := newWriter(c.g.t, c.g.desk, account, "", at)
+	w := newWriter(c.g.t, c.g.Desk, account, "", at)
 	w.dial = func(ctx context.Context, addr string) (net.Conn, error) { return c.g.dial(ctx, addr) }
 	return w
 }
@@ -113,7 +114,7 @@ func (c *traffic) note(what string) {
 }
 
 // write posts messages in a loop. It always finishes the current one, so that its outcome is known.
-func (c *traffic) write(ctx context.Context, p *patron, who int) {
+func (c *traffic) write(ctx context.Context, p *demotest.Patron, who int) {
 	pause := time.NewTicker(lineEvery)
 	defer pause.Stop()
 	for n := 1; ; n++ {
@@ -122,13 +123,13 @@ func (c *traffic) write(ctx context.Context, p *patron, who int) {
 			return
 		case <-pause.C:
 		}
-		if err := p.post(context.WithoutCancel(ctx), uniqueMessage(who, n)); err != nil {
+		if err := p.Post(context.WithoutCancel(ctx), uniqueMessage(who, n)); err != nil {
 			c.note(fmt.Sprintf("patron %d: %v", who, err))
 			return
 		}
-		a := p.acked[len(p.acked)-1]
+		a := p.Acked[len(p.Acked)-1]
 		c.mu.Lock()
-		c.acks = append(c.acks, span{a.began, a.got})
+		c.acks = append(c.acks, span{a.Began, a.Got})
 		c.mu.Unlock()
 	}
 }
@@ -206,8 +207,8 @@ func (c *traffic) standstill(moment time.Time) (longest time.Duration) {
 
 // page simulates a patron's page, polling a different node each time.
 type page struct {
-	of     *patron
-	events []event
+	of     *demotest.Patron
+	events []demotest.Event
 	wrong  []string
 }
 
@@ -221,7 +222,7 @@ func (s *page) follow(ctx context.Context) {
 			return
 		case <-pause.C:
 		}
-		s.read(s.of.nodes[rand.IntN(len(s.of.nodes))])
+		s.read(s.of.Nodes[rand.IntN(len(s.of.Nodes))])
 	}
 }
 
@@ -231,15 +232,15 @@ func (s *page) read(node string) {
 	if n := len(s.events); n > 0 {
 		after = s.events[n-1].Seq
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), attempt)
+	ctx, cancel := context.WithTimeout(context.Background(), demotest.AttemptTimeout)
 	defer cancel()
-	status, answer, err := s.of.call(ctx, http.MethodGet, node+"/api/v1/chats/"+s.of.chat+"/events?after="+strconv.FormatUint(after, 10), nil)
+	status, answer, err := s.of.Call(ctx, http.MethodGet, node+"/api/v1/chats/"+s.of.Chat+"/events?after="+strconv.FormatUint(after, 10), nil)
 	if err != nil || status != http.StatusOK {
 		return
 	}
 	var got struct {
-		Events []event `json:"events"`
-		Reset  bool    `json:"reset"`
+		Events []demotest.Event `json:"events"`
+		Reset  bool             `json:"reset"`
 	}
 	if err := json.Unmarshal(answer, &got); err != nil {
 		s.wrong = append(s.wrong, err.Error())
@@ -277,14 +278,14 @@ func (c *traffic) check() outcome {
 		}
 	}
 	for i, p := range c.patrons {
-		v.acked += len(p.acked)
+		v.acked += len(p.Acked)
 		for _, n := range c.g.nodes {
 			events, err := c.read(p, n)
 			if err != nil {
 				c.note(fmt.Sprintf("patron %d: %v", i, err))
 				continue
 			}
-			v.sort(checkHistory(p.acked, events))
+			v.sort(demotest.CheckHistory(p.Acked, events))
 		}
 		v.wrong = append(v.wrong, c.repeat(p)...)
 	}
@@ -292,7 +293,7 @@ func (c *traffic) check() outcome {
 		v.acked += len(w.acked)
 		for _, n := range c.g.nodes {
 			if events, err := c.read(c.patrons[i], n); err == nil {
-				v.sort(checkAnswers(w.acked, events))
+				v.sort(demotest.CheckAnswers(w.acked, events))
 			}
 		}
 	}
@@ -323,13 +324,13 @@ func (c *traffic) check() outcome {
 }
 
 // read returns the whole chat from one node, as soon as that has everything the patron was told of.
-func (c *traffic) read(p *patron, n *process) (events []event, err error) {
+func (c *traffic) read(p *demotest.Patron, n *process) (events []demotest.Event, err error) {
 	err = poll(func() (err error) {
-		if events, err = p.history(context.Background(), n.url); err != nil {
+		if events, err = p.History(context.Background(), n.url); err != nil {
 			return err
 		}
-		if len(events) == 0 || events[len(events)-1].Seq < p.lastSeq() {
-			return fmt.Errorf("%s lacks what came up to %d", n.id, p.lastSeq())
+		if len(events) == 0 || events[len(events)-1].Seq < p.LastSeq() {
+			return fmt.Errorf("%s lacks what came up to %d", n.id, p.LastSeq())
 		}
 		return nil
 	})
@@ -353,17 +354,17 @@ func (v *outcome) sort(objections []string) {
 }
 
 // repeat sends some acknowledged messages again, with their ids. The answer must be that of before.
-func (c *traffic) repeat(p *patron) (wrong []string) {
-	for range min(3, len(p.acked)-1) {
-		a := p.acked[1+rand.IntN(len(p.acked)-1)]
+func (c *traffic) repeat(p *demotest.Patron) (wrong []string) {
+	for range min(3, len(p.Acked)-1) {
+		a := p.Acked[1+rand.IntN(len(p.Acked)-1)]
 		var got struct {
 			Seq uint64 `json:"seq"`
 		}
-		body := map[string]string{"id": a.id, "text": a.text}
-		if err := p.insist(context.Background(), "/api/v1/chats/"+p.chat+"/messages", body, &got); err != nil {
+		body := map[string]string{"id": a.ID, "text": a.Text}
+		if err := p.Insist(context.Background(), "/api/v1/chats/"+p.Chat+"/messages", body, &got); err != nil {
 			wrong = append(wrong, fmt.Sprintf("repeat: %v", err))
-		} else if got.Seq != a.seq {
-			wrong = append(wrong, fmt.Sprintf("line %s was acknowledged with seq %d, its repeat with %d", a.id, a.seq, got.Seq))
+		} else if got.Seq != a.Seq {
+			wrong = append(wrong, fmt.Sprintf("line %s was acknowledged with seq %d, its repeat with %d", a.ID, a.Seq, got.Seq))
 		}
 	}
 	return wrong
@@ -378,12 +379,12 @@ func (c *traffic) examine(n *process) (wrong []string) {
 	defer s.Close()
 	var acks []sim.Ack
 	for _, p := range c.patrons {
-		chat, err := strconv.ParseUint(p.chat, 10, 64)
+		chat, err := strconv.ParseUint(p.Chat, 10, 64)
 		if err != nil {
 			return []string{err.Error()}
 		}
-		for _, a := range p.acked[1:] { // the first is the question, which the chat's own id stands for
-			acks = append(acks, sim.Ack{Chat: chat, ID: a.id, Seq: a.seq})
+		for _, a := range p.Acked[1:] { // the first is the question, which the chat's own id stands for
+			acks = append(acks, sim.Ack{Chat: chat, ID: a.ID, Seq: a.Seq})
 		}
 	}
 	err = s.View(context.Background(), func(src domain.ReadTx) error {

@@ -7,6 +7,7 @@ import (
 
 	domain "refdesk/cluster/desk"
 	"refdesk/cmd/internal/test/compat"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // lastRelease returns the binary of the last release.
@@ -28,11 +29,11 @@ func (x *trial) upgradeFromLastRelease() {
 	}
 
 	x.setHold(0, true)
-	replace(binary(x.t))
+	replace(demotest.Binary(x.t))
 	x.waitLevel(domain.Floor, x.all()...)
 	replace(x.program)
 
 	x.setHold(0, false)
-	replace(binary(x.t))
+	replace(demotest.Binary(x.t))
 	x.waitLevel(domain.Level, x.all()...)
 }

@@ -21,6 +21,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 	"refdesk/gateway/web/webtest"
 )
 
@@ -58,7 +59,7 @@ func newWebClientAt(t testing.TB, from string) *webClient {
 }
 
 // nodeURL returns the URL of path on node n, under the given virtual host.
-func nodeURL(n node, host, path string) string {
+func nodeURL(n demotest.Node, host, path string) string {
 	u, err := url.Parse(n.HTTP)
 	if err != nil {
 		return err.Error()
@@ -93,7 +94,7 @@ func (s *webClient) get(url string) []byte {
 }
 
 // signIn signs a member of staff in on a node's pages.
-func (s *webClient) signIn(n node, who operator) {
+func (s *webClient) signIn(n demotest.Node, who demotest.Operator) {
 	s.t.Helper()
 	account, _, _ := strings.Cut(who.JID, "@")
 	res, err := s.client.PostForm(nodeURL(n, "staff.localhost", "/sign-in"), url.Values{"username": {account}, "password": {who.WebPassword}})
@@ -127,7 +128,7 @@ func (s *webClient) upload(r *runningDemo, address, token, id, name string, cont
 	if err = errors.Join(err, m.Close()); err != nil {
 		s.t.Fatal(err)
 	}
-	r.until("the desk takes "+name, func() error {
+	r.Until("the desk takes "+name, func() error {
 		req, err := http.NewRequestWithContext(s.t.Context(), http.MethodPost, address, bytes.NewReader(body.Bytes()))
 		if err != nil {
 			return err
@@ -160,14 +161,14 @@ func files(t *testing.T, nodes int) {
 	t.Parallel()
 	r := start(t, nodes)
 	first, last := r.Nodes[0], r.Nodes[nodes-1]
-	phone := newWriter(t, r.desk, "ana", "1", nodes-1)
+	phone := newWriter(t, r.Desk, "ana", "1", nodes-1)
 	phone.signIn(t)
-	r.until("the department is online", func() error { return checkOnline(http.DefaultClient, first.HTTP) })
-	p := newPatron([]string{first.HTTP}, 0)
-	if err := p.open(t.Context(), "reference", "What is this mountain?"); err != nil {
+	r.Until("the department is online", func() error { return demotest.CheckOnline(http.DefaultClient, first.HTTP) })
+	p := demotest.NewPatron([]string{first.HTTP}, 0)
+	if err := p.Open(t.Context(), "reference", "What is this mountain?"); err != nil {
 		t.Fatal(err)
 	}
-	if err := phone.post(t.Context(), "desk@"+r.ChatDomain, p.chat); err != nil {
+	if err := phone.post(t.Context(), "desk@"+r.ChatDomain, p.Chat); err != nil {
 		t.Fatal(err)
 	}
 
@@ -175,15 +176,15 @@ func files(t *testing.T, nodes int) {
 	picture, thesis, answer := webtest.Picture(1200), append([]byte("%PDF-1.7\n"), make([]byte, 5<<20)...), append([]byte("%PDF-1.7\n"), make([]byte, 1<<20)...)
 	rand.Read(thesis[9:])
 	rand.Read(answer[9:])
-	calls := "/api/v1/chats/" + p.chat + "/files"
-	_, f1 := s.upload(r, first.HTTP+calls, p.opening["token"], "f1", "mountain.png", picture)
-	_, f2 := s.upload(r, first.HTTP+calls, p.opening["token"], "f2", "Diplomarbeit – خريطة.pdf", thesis)
+	calls := "/api/v1/chats/" + p.Chat + "/files"
+	_, f1 := s.upload(r, first.HTTP+calls, p.Opening["token"], "f1", "mountain.png", picture)
+	_, f2 := s.upload(r, first.HTTP+calls, p.Opening["token"], "f2", "Diplomarbeit – خريطة.pdf", thesis)
 
 	// Staff read them on another node, and send one back there.
-	s.signIn(last, r.operator(t, "ana"))
-	chat := nodeURL(last, "staff.localhost", "/chats/"+p.chat)
+	s.signIn(last, r.Operator(t, "ana"))
+	chat := nodeURL(last, "staff.localhost", "/chats/"+p.Chat)
 	var links [][][]byte
-	r.until("staff see two files", func() error {
+	r.Until("staff see two files", func() error {
 		// A node that follows may learn a moment later who has signed in.
 		res, page := s.do(http.NewRequestWithContext(t.Context(), http.MethodGet, chat, nil))
 		if links = fileLink.FindAllSubmatch(page, -1); len(links) != 2 {
@@ -197,12 +198,12 @@ func files(t *testing.T, nodes int) {
 		}
 	}
 	s.upload(r, chat+"/files", "", "answer-01", "the answer.pdf", answer)
-	told := func(n node) []event {
+	told := func(n demotest.Node) []demotest.Event {
 		t.Helper()
-		var found []event
-		r.until("the patron is told of three files", func() error {
-			events, err := p.history(t.Context(), n.HTTP)
-			found = slices.DeleteFunc(events, func(e event) bool { return e.Kind != "file" })
+		var found []demotest.Event
+		r.Until("the patron is told of three files", func() error {
+			events, err := p.History(t.Context(), n.HTTP)
+			found = slices.DeleteFunc(events, func(e demotest.Event) bool { return e.Kind != "file" })
 			if err == nil && len(found) != 3 {
 				err = fmt.Errorf("%d files", len(found))
 			}
@@ -218,7 +219,7 @@ func files(t *testing.T, nodes int) {
 	}
 
 	// Everything is there without the node that took it, and the same upload once more is the same.
-	r.kill(0)
+	r.Kill(0)
 	for _, n := range r.Nodes[1:] {
 		for i, want := range [][]byte{picture, thesis, answer} {
 			if got := s.get(told(n)[i].File); !bytes.Equal(got, want) {
@@ -231,7 +232,7 @@ func files(t *testing.T, nodes int) {
 		if id == "f2" {
 			name, content = "Diplomarbeit – خريطة.pdf", thesis
 		}
-		status, again := s.upload(r, last.HTTP+calls, p.opening["token"], id, name, content)
+		status, again := s.upload(r, last.HTTP+calls, p.Opening["token"], id, name, content)
 		one, err := url.Parse(was.File)
 		two, errTwo := url.Parse(again.File)
 		if err != nil || errTwo != nil || status != http.StatusOK || again.Seq != was.Seq || one.Path != two.Path {

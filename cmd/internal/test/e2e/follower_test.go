@@ -16,20 +16,21 @@ import (
 
 	"refdesk/cluster/lib/testenv"
 	"refdesk/cluster/raftlog"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // openChat opens a chat on node i, with an operator signed in there just long enough.
-func (g *rig) openChat(i int, fields map[string]string) *patron {
+func (g *rig) openChat(i int, fields map[string]string) *demotest.Patron {
 	g.t.Helper()
-	p := newPatron([]string{g.nodes[i].url}, 0)
+	p := demotest.NewPatron([]string{g.nodes[i].url}, 0)
 	err := poll(func() error {
-		ana := newWriter(g.t, g.desk, "ana", "", i)
+		ana := newWriter(g.t, g.Desk, "ana", "", i)
 		defer ana.close()
 
 		if err := ana.post(g.t.Context(), "desk@"+g.ChatDomain, "on"); err != nil {
 			return err
 		}
-		return p.openAs(g.t.Context(), "reference", "Is the hall warm?", fields)
+		return p.OpenAs(g.t.Context(), "reference", "Is the hall warm?", fields)
 	})
 	if err != nil {
 		g.t.Fatal(err)
@@ -65,7 +66,7 @@ func appendUncommitted(t *testing.T, dir string, count uint64) {
 func TestOldLeaderReturnsAfterErasure(t *testing.T) {
 	testenv.SkipIfShort(t)
 	t.Parallel()
-	g := newRig(t, 3, binary(t), false, nil)
+	g := newRig(t, 3, demotest.Binary(t), false, nil)
 	const address = "ada@patron.test"
 	g.openChat(0, map[string]string{"email": address})
 
@@ -78,7 +79,7 @@ func TestOldLeaderReturnsAfterErasure(t *testing.T) {
 
 	g.ensureRunning(old)
 	testenv.Eventually(t, "the old leader has installed a snapshot", func() bool {
-		return strings.Contains(g.nodes[old].log.tail(), "received snapshot")
+		return strings.Contains(g.nodes[old].log.Tail(), "received snapshot")
 	})
 	if objections := g.agree(); objections != nil {
 		t.Fatalf("nodes did not converge: %v", objections)
@@ -95,12 +96,12 @@ func TestOldLeaderReturnsAfterErasure(t *testing.T) {
 func TestLaggingFollowerDoesNotDenyNewChat(t *testing.T) {
 	testenv.SkipIfShort(t)
 	t.Parallel()
-	g := newRig(t, 3, binary(t), false, nil)
+	g := newRig(t, 3, demotest.Binary(t), false, nil)
 	follower := g.follower(0)
 	others := []int{(follower + 1) % 3, (follower + 2) % 3}
-	var p *patron
+	var p *demotest.Patron
 	statusOf := func(chat string) int {
-		status, _, err := p.call(t.Context(), http.MethodGet, g.nodes[follower].url+"/api/v1/chats/"+chat+"/events?after=0", nil)
+		status, _, err := p.Call(t.Context(), http.MethodGet, g.nodes[follower].url+"/api/v1/chats/"+chat+"/events?after=0", nil)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -111,7 +112,7 @@ func TestLaggingFollowerDoesNotDenyNewChat(t *testing.T) {
 		g.signal(follower, syscall.SIGSTOP)
 		p = g.openChat(others[0], nil)
 		g.signal(follower, syscall.SIGCONT)
-		if got := statusOf(p.chat); got != http.StatusOK && got != http.StatusServiceUnavailable {
+		if got := statusOf(p.Chat); got != http.StatusOK && got != http.StatusServiceUnavailable {
 			t.Errorf("a new chat: got status %d, want 200 or 503", got)
 		}
 	}
@@ -121,7 +122,7 @@ func TestLaggingFollowerDoesNotDenyNewChat(t *testing.T) {
 		g.kill(i)
 	}
 	testenv.Eventually(t, "a node that cannot catch up says so", func() bool { return statusOf("999") == http.StatusServiceUnavailable })
-	if got := statusOf(p.chat); got != http.StatusOK {
+	if got := statusOf(p.Chat); got != http.StatusOK {
 		t.Errorf("a known chat without a quorum: got status %d, want 200", got)
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
@@ -19,22 +20,22 @@ func TestCallForHelpOutlivesTheLeader(t *testing.T) {
 	t.Parallel()
 	r := start(t, 3)
 	for i := range r.Nodes {
-		r.waitReady(i)
+		r.WaitReady(i)
 	}
-	leader := r.leader()
-	ana, ben := xmpptest.StartSlixmpp(t, r.login("ana", leader+1)), xmpptest.StartSlixmpp(t, r.login("ben", leader+2))
-	r.until("the department is online", func() error { return checkOnline(http.DefaultClient, r.Nodes[(leader+1)%3].HTTP) })
-	p := newPatron([]string{r.Nodes[(leader+1)%3].HTTP}, 0)
-	if err := p.open(t.Context(), "reference", "I can't go on."); err != nil {
+	leader := r.Leader()
+	ana, ben := xmpptest.StartSlixmpp(t, r.Login("ana", leader+1)), xmpptest.StartSlixmpp(t, r.Login("ben", leader+2))
+	r.Until("the department is online", func() error { return demotest.CheckOnline(http.DefaultClient, r.Nodes[(leader+1)%3].HTTP) })
+	p := demotest.NewPatron([]string{r.Nodes[(leader+1)%3].HTTP}, 0)
+	if err := p.Open(t.Context(), "reference", "I can't go on."); err != nil {
 		t.Fatal(err)
 	}
-	bot, chat := "desk@"+r.ChatDomain, "c"+p.chat+"@"+r.ChatDomain
+	bot, chat := "desk@"+r.ChatDomain, "c"+p.Chat+"@"+r.ChatDomain
 	ana.WaitMessage(bot, "can't go on")
-	ana.Say(bot, p.chat)
+	ana.Say(bot, p.Chat)
 	ana.WaitMessage(chat, "can't go on")
 	ana.Say(chat, "!urgent")
 	t.Log(ana.WaitMessage(chat, "None of your contacts is signed in").Text)
-	call := "URGENT in chat " + p.chat + ": Ana needs your help."
+	call := "URGENT in chat " + p.Chat + ": Ana needs your help."
 	t.Log(ben.WaitMessage(bot, call).Text)
 	t.Log(ana.WaitMessage(chat, "the call has reached Ben (XMPP client)").Text)
 	calls := func() (n int) {
@@ -45,15 +46,15 @@ func TestCallForHelpOutlivesTheLeader(t *testing.T) {
 		}
 		return n
 	}
-	r.kill(leader)
+	r.Kill(leader)
 	before := calls()
-	r.until("another call", func() error {
+	r.Until("another call", func() error {
 		if calls() == before {
 			return errors.New("there is none")
 		}
 		return nil
 	})
-	ben.Say(bot, p.chat)
+	ben.Say(bot, p.Chat)
 	ben.WaitMessage(chat, "can't go on")
 	t.Log(ana.WaitMessage(chat, "Ben has answered your call for help").Text)
 }

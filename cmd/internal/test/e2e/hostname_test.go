@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // serveFrom adds the node whose configuration is in home, and starts it.
@@ -19,7 +20,7 @@ func (g *rig) serveFrom(home, listen string) {
 	i := len(g.nodes)
 	p := &process{
 		id: filepath.Base(home), dir: filepath.Join(home, "data"), file: filepath.Join(home, "refdesk.toml"),
-		url: "http://" + listen, log: &lockedFile{},
+		url: "http://" + listen, log: &demotest.Log{},
 	}
 
 	g.nodes = append(g.nodes, p)
@@ -31,7 +32,7 @@ func (g *rig) serveFrom(home, listen string) {
 func (g *rig) waitHostStatus(i int, host string, status int) {
 	g.t.Helper()
 	client := newWebClient(g.t)
-	address := nodeURL(node{HTTP: g.nodes[i].url}, host, "/api/v1/departments")
+	address := nodeURL(demotest.Node{HTTP: g.nodes[i].url}, host, "/api/v1/departments")
 	testenv.Eventually(g.t, address+" answers "+http.StatusText(status), func() bool {
 		res, _ := client.do(http.NewRequestWithContext(g.t.Context(), http.MethodGet, address, nil))
 		return res.StatusCode == status
@@ -41,11 +42,11 @@ func (g *rig) waitHostStatus(i int, host string, status int) {
 func TestEveryNodeServesTheDesksHostname(t *testing.T) {
 	testenv.SkipIfShort(t)
 	t.Parallel()
-	g := &rig{t: t, program: binary(t), client: &http.Client{Timeout: attempt}}
+	g := &rig{t: t, program: demotest.Binary(t), client: &http.Client{Timeout: demotest.AttemptTimeout}}
 	root := t.TempDir()
 	base := testenv.Ports(t, 6)
-	deskURL := nodeURL(node{HTTP: "http://" + addressAt(base)}, "desk.localhost", "")
-	followerURL := nodeURL(node{HTTP: "http://" + addressAt(base+3)}, "n1.localhost", "")
+	deskURL := nodeURL(demotest.Node{HTTP: "http://" + addressAt(base)}, "desk.localhost", "")
+	followerURL := nodeURL(demotest.Node{HTTP: "http://" + addressAt(base+3)}, "n1.localhost", "")
 
 	g.mustRun("init", filepath.Join(root, "n0"), "--http", addressAt(base), "--xmpp", addressAt(base+1),
 		"--url", deskURL, "--set", "cluster.listen="+addressAt(base+2))

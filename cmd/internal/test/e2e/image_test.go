@@ -25,6 +25,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 const (
@@ -126,7 +127,7 @@ type composeMachine struct {
 	services  map[string]composeService
 	input     []byte   // of the commands
 	words     []string // pairs: what the manual says, and what stands for it here
-	log       lockedFile
+	log       demotest.Log
 	down      func()
 }
 
@@ -281,7 +282,7 @@ func (m *composeMachine) up() {
 	m.check(node.Start())
 	m.down = sync.OnceFunc(func() {
 		if err := errors.Join(syscall.Kill(lastChild(node.Process.Pid), syscall.SIGTERM), node.Wait()); err != nil || m.t.Failed() {
-			m.t.Errorf("the node ends with %v; it said\n%s", err, m.log.tail())
+			m.t.Errorf("the node ends with %v; it said\n%s", err, m.log.Tail())
 		}
 	})
 }
@@ -322,12 +323,12 @@ func (m *composeMachine) assertChatWorks() {
 	m.check(err)
 	roots := x509.NewCertPool()
 	roots.AppendCertsFromPEM(pem)
-	patron := newPatron([]string{"https://" + m.web}, 0)
-	patron.client.Transport = &http.Transport{
+	patron := demotest.NewPatron([]string{"https://" + m.web}, 0)
+	patron.Client.Transport = &http.Transport{
 		TLSClientConfig: &tls.Config{RootCAs: roots},
 		DialContext:     func(ctx context.Context, _, _ string) (net.Conn, error) { return m.host.dial(ctx, m.host.addr+":443") },
 	}
-	defer patron.client.CloseIdleConnections()
+	defer patron.Client.CloseIdleConnections()
 	m.desk().answersAt(patron, imageHost, m.publish(":5222"), ca)
 }
 

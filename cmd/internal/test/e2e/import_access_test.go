@@ -13,6 +13,7 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // A script is refused while a file is in doubt. "1 new" and "2 new" show that a refusal stored nothing.
@@ -72,7 +73,7 @@ func TestScriptedImportsInDoubt(t *testing.T) {
 		}
 
 		args := strings.FieldsFunc(tc.flags, func(r rune) bool { return r == ';' })
-		code, out, errs := refdesk(t, append([]string{tc.kind, "import", file, "--dir", r.data(0)}, args...)...)
+		code, out, errs := demotest.Run(t, append([]string{tc.kind, "import", file, "--dir", r.DataDir(0)}, args...)...)
 		if code != tc.code || !strings.Contains(out+errs, tc.want) {
 			t.Errorf("%s %s: got exit %d, %s%s, want exit %d and %q", tc.kind, tc.flags, code, out, errs, tc.code, tc.want)
 		}

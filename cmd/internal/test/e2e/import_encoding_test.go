@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 func TestScriptsMustNameTheEncoding(t *testing.T) {
@@ -37,8 +38,8 @@ func TestScriptsMustNameTheEncoding(t *testing.T) {
 			t.Fatal(err)
 		}
 		run := func(flags ...string) (int, string) {
-			args := append(strings.Fields(tc.command), file, "--dir", r.data(0))
-			code, out, errs := refdesk(t, append(args, flags...)...)
+			args := append(strings.Fields(tc.command), file, "--dir", r.DataDir(0))
+			code, out, errs := demotest.Run(t, append(args, flags...)...)
 			return code, out + errs
 		}
 
@@ -60,7 +61,7 @@ func TestScriptsMustNameTheEncoding(t *testing.T) {
 	}
 
 	card := []string{"library", "set", "north", "--departments", "reference", "--card", writePlainFile(t, name)}
-	if code, _, errs := refdesk(t, append(card, "--dir", r.data(0))...); code == 0 || !strings.Contains(errs, "--encoding") {
+	if code, _, errs := demotest.Run(t, append(card, "--dir", r.DataDir(0))...); code == 0 || !strings.Contains(errs, "--encoding") {
 		t.Errorf("library profile: got exit %d and %q, want a refusal with the flag", code, errs)
 	}
 	runOnFirstNode(t, r, append(card, "--encoding", "ibm850")...)

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 func TestDoubtfulHistoryNeedsAnAnswer(t *testing.T) {
@@ -15,7 +16,7 @@ func TestDoubtfulHistoryNeedsAnAnswer(t *testing.T) {
 	t.Parallel()
 	r := start(t, 1)
 	lena := newWebClient(t)
-	lena.signIn(r.Nodes[0], r.operator(t, "lena"))
+	lena.signIn(r.Nodes[0], r.Operator(t, "lena"))
 
 	day := time.Now().AddDate(0, 0, -3).Format(time.DateOnly)
 	const question = "Is MMS ID 2223003122003222 an astrolabe? Charge 4111111111111111"
@@ -29,7 +30,7 @@ func TestDoubtfulHistoryNeedsAnAnswer(t *testing.T) {
 		{"questions", "Date,Topic,Count\n" + day + ",Maps,4\n" + day + ",Fees,1\n", "counted-days=newer", ": 2 new"},
 	} {
 		file := writePlainFile(t, step.file)
-		code, _, errs := refdesk(t, step.command, "import", file, "--dir", r.data(0))
+		code, _, errs := demotest.Run(t, step.command, "import", file, "--dir", r.DataDir(0))
 		if code == 0 || !strings.Contains(errs, "--answer "+step.answer) {
 			t.Fatalf("got exit %d and %q, want a refusal with --answer %s", code, errs, step.answer)
 		}

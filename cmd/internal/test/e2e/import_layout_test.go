@@ -13,6 +13,7 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 func TestImportLayouts(t *testing.T) {
@@ -43,7 +44,7 @@ func TestImportLayouts(t *testing.T) {
 			t.Fatal(err)
 		}
 
-		code, out, errs := refdesk(t, tc.kind, "import", file, tc.flag, "--dir", r.data(0))
+		code, out, errs := demotest.Run(t, tc.kind, "import", file, tc.flag, "--dir", r.DataDir(0))
 		if code != tc.code || !strings.Contains(out+errs, tc.want) {
 			t.Errorf("%s %s: got exit %d, %s%s, want exit %d and %q", tc.kind, tc.flag, code, out, errs, tc.code, tc.want)
 		}

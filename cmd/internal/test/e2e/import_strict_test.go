@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 func TestStrictImport(t *testing.T) {
@@ -20,9 +21,9 @@ func TestStrictImport(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	args := []string{"rota", "import", file, "--strict", "--dir", r.data(0)}
+	args := []string{"rota", "import", file, "--strict", "--dir", r.DataDir(0)}
 	for _, missing := range [][]string{{"--map", "Wing="}, {"--value", "Type=Primary=shift"}} {
-		if code, _, stderr := refdesk(t, args...); code == 0 || !strings.Contains(stderr, missing[1]) {
+		if code, _, stderr := demotest.Run(t, args...); code == 0 || !strings.Contains(stderr, missing[1]) {
 			t.Errorf("got exit %d, %q; want a failure that names %q", code, stderr, missing)
 		}
 		args = append(args, missing...)

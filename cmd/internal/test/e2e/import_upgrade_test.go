@@ -9,6 +9,7 @@ import (
 
 	"refdesk/cluster/lib/testenv"
 	"refdesk/cmd/internal/test/compat"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 func TestFilesImportedByEarlierReleaseAddNothingAfterUpgrade(t *testing.T) {
@@ -35,17 +36,17 @@ func importBeforeAndAfterUpgrade(t *testing.T, release compat.Release) {
 	r := startProgram(t, releaseBinary(t, release), 1)
 	importAll := func(wantNothing bool) {
 		for _, i := range imports {
-			args := append(strings.Fields(i.command), writePlainFile(t, i.file), "--dir", r.data(0))
-			out, err := testenv.Command(r.program, args...).CombinedOutput()
+			args := append(strings.Fields(i.command), writePlainFile(t, i.file), "--dir", r.DataDir(0))
+			out, err := testenv.Command(r.Program, args...).CombinedOutput()
 			if err != nil || addsNothing.Match(out) != wantNothing {
-				t.Fatalf("%s with %s: got %v and %q, want nothing added: %t", i.command, r.program, err, out, wantNothing)
+				t.Fatalf("%s with %s: got %v and %q, want nothing added: %t", i.command, r.Program, err, out, wantNothing)
 			}
 		}
 	}
 	importAll(false)
 
-	r.stop()
-	r.program = binary(t)
-	r.restart(0)
+	r.Stop()
+	r.Program = demotest.Binary(t)
+	r.Restart(0)
 	importAll(true)
 }

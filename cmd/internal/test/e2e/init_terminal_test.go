@@ -13,6 +13,7 @@ import (
 	"refdesk/cluster/lib/testenv"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/shell"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // The answers go through a real terminal, which reports the end of input only once.
@@ -24,7 +25,7 @@ func TestInitWithAnswersTypedAhead(t *testing.T) {
 	const required = "Willowmere Library\nRosa Quinn\n2\ndesk.onion\n\n"
 	for answers, wantACME := range map[string]string{required: "", required + "it@library.example\nyes\n": "it@library.example"} {
 		dir := filepath.Join(t.TempDir(), "desk")
-		command := shell.Word(binary(t)) + " init " + shell.Word(dir) + " --xmpp :5222" // even if that port is taken
+		command := shell.Word(demotest.Binary(t)) + " init " + shell.Word(dir) + " --xmpp :5222" // even if that port is taken
 
 		ctx, cancel := context.WithTimeout(t.Context(), timeout)
 		defer cancel()

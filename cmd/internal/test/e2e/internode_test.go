@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 	"refdesk/gateway/format/xmpp"
 	"refdesk/gateway/xmpp/xmpptest"
 )
@@ -26,7 +27,7 @@ func TestIQAcrossNodes(t *testing.T) {
 	testenv.Integration(t)
 	t.Parallel()
 	r := start(t, 3, "--staff", "1")
-	ana, ben := xmpptest.StartSlixmpp(t, r.login("ana", 0)), xmpptest.StartSlixmpp(t, r.login("ben", 1))
+	ana, ben := xmpptest.StartSlixmpp(t, r.Login("ana", 0)), xmpptest.StartSlixmpp(t, r.Login("ben", 1))
 	self := func(s *xmpptest.Slixmpp) string {
 		return s.Wait("sign-in", func(e xmpptest.Event) bool { return e.Event == "online" }).JID
 	}
@@ -53,7 +54,7 @@ func TestIQAcrossNodes(t *testing.T) {
 		}
 	}
 
-	_, domain, _ := strings.Cut(r.login("ana", 0).JID, "@")
+	_, domain, _ := strings.Cut(r.Login("ana", 0).JID, "@")
 	talkInRoom(t, "reference@rooms."+domain, ana, ben)
 
 	fails := func(what string) {
@@ -69,7 +70,7 @@ func TestIQAcrossNodes(t *testing.T) {
 	if err := syscall.Kill(pid, syscall.SIGSTOP); err != nil {
 		t.Fatal(err)
 	}
-	r.until("the other node stands still", func() error {
+	r.Until("the other node stands still", func() error {
 		stat, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
 		if err == nil && !strings.Contains(string(stat), ") T ") {
 			err = errors.New("it goes on")
@@ -80,13 +81,13 @@ func TestIQAcrossNodes(t *testing.T) {
 	if err := syscall.Kill(pid, syscall.SIGCONT); err != nil {
 		t.Fatal(err)
 	}
-	r.until("ben answers again", func() error {
+	r.Until("ben answers again", func() error {
 		if got := ana.Ask(self(ben), ping); got.Condition != "" {
 			return errors.New(got.Condition)
 		}
 		return nil
 	})
-	r.kill(1)
+	r.Kill(1)
 	fails("the other node is dead")
 }
 
@@ -112,24 +113,24 @@ func TestTypingPassesBetweenNodes(t *testing.T) {
 	testenv.SkipIfShort(t)
 	t.Parallel()
 	r := start(t, 3)
-	ana := newWriter(t, r.desk, "ana", "", 2)
+	ana := newWriter(t, r.Desk, "ana", "", 2)
 	ana.signIn(t)
-	r.until("somebody answers", func() error { return checkOnline(http.DefaultClient, r.Nodes[1].HTTP) })
-	p := newPatron([]string{r.Nodes[1].HTTP}, 0)
-	if err := p.open(t.Context(), "reference", "Is anybody there?"); err != nil {
+	r.Until("somebody answers", func() error { return demotest.CheckOnline(http.DefaultClient, r.Nodes[1].HTTP) })
+	p := demotest.NewPatron([]string{r.Nodes[1].HTTP}, 0)
+	if err := p.Open(t.Context(), "reference", "Is anybody there?"); err != nil {
 		t.Fatal(err)
 	}
-	if err := ana.post(t.Context(), "desk@"+r.ChatDomain, p.chat); err != nil {
+	if err := ana.post(t.Context(), "desk@"+r.ChatDomain, p.Chat); err != nil {
 		t.Fatal(err)
 	}
-	r.until("ana has the chat", func() error {
-		events, err := p.history(t.Context(), p.nodes[0])
+	r.Until("ana has the chat", func() error {
+		events, err := p.History(t.Context(), p.Nodes[0])
 		if err == nil && len(events) < 2 {
 			err = errors.New("nobody has")
 		}
 		return err
 	})
-	before, err := p.history(t.Context(), p.nodes[0])
+	before, err := p.History(t.Context(), p.Nodes[0])
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -139,7 +140,7 @@ func TestTypingPassesBetweenNodes(t *testing.T) {
 	var typing sync.WaitGroup
 	typing.Go(func() {
 		for ctx.Err() == nil {
-			status, answer, err := p.call(t.Context(), http.MethodPost, p.nodes[0]+"/api/v1/chats/"+p.chat+"/typing", []byte(`{"on":true}`))
+			status, answer, err := p.Call(t.Context(), http.MethodPost, p.Nodes[0]+"/api/v1/chats/"+p.Chat+"/typing", []byte(`{"on":true}`))
 			if err != nil || status >= 300 {
 				t.Errorf("typing: %d %s %v", status, answer, err)
 				return
@@ -160,13 +161,13 @@ func TestTypingPassesBetweenNodes(t *testing.T) {
 	}
 	stop()
 	typing.Wait()
-	after, err := p.history(t.Context(), p.nodes[0])
+	after, err := p.History(t.Context(), p.Nodes[0])
 	if messages(after) != messages(before) || err != nil {
 		t.Errorf("typing made %d messages of %d, %v", messages(after), messages(before), err)
 	}
 }
 
-func messages(events []event) (n int) {
+func messages(events []demotest.Event) (n int) {
 	for _, e := range events {
 		if e.Kind == "message" {
 			n++

@@ -15,6 +15,7 @@ import (
 	"golang.org/x/oauth2"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 	"refdesk/gateway/auth/signon/signontest"
 )
 
@@ -48,13 +49,13 @@ func startKeycloak(t *testing.T, home string) keycloak {
 		"KC_BOOTSTRAP_ADMIN_PASSWORD="+signontest.Password,
 		"JAVA_OPTS_APPEND=-XX:TieredStopAtLevel=1", // starts faster
 	)
-	var log lockedFile
+	var log demotest.Log
 	cmd.Stdout = &log
 	cmd.Stderr = &log
 	testenv.StartGroup(t, cmd)
 
 	if err := testenv.Poll(func() error { return k.call(http.MethodGet, "/master", nil) }); err != nil {
-		t.Fatalf("waiting for Keycloak: %v\n%s", err, log.tail())
+		t.Fatalf("waiting for Keycloak: %v\n%s", err, log.Tail())
 	}
 	return k
 }

@@ -4,18 +4,19 @@ package e2e
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
 	"os"
 	"slices"
+	"strconv"
 	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
@@ -40,13 +41,13 @@ const (
 // load is many patrons who write message after message.
 type load struct {
 	t       *testing.T
-	patrons []*patron
+	patrons []*demotest.Patron
 	writers []*writer // of the first patrons' chats
 	stop    context.CancelFunc
 	wg      sync.WaitGroup
 	count   atomic.Int64 // acknowledged messages
 	mu      sync.Mutex
-	recent  []ack // since the last look
+	recent  []demotest.Ack // since the last look
 	errs    []error
 }
 
@@ -54,8 +55,8 @@ type load struct {
 // is online at first, or the department would be closed.
 func startLoad(t *testing.T, r *runningDemo) *load {
 	t.Helper()
-	ben := xmpptest.StartSlixmpp(t, r.login("ben", 0))
-	r.until("the department is online", func() error { return checkOnline(http.DefaultClient, r.Nodes[0].HTTP) })
+	ben := xmpptest.StartSlixmpp(t, r.Login("ben", 0))
+	r.Until("the department is online", func() error { return demotest.CheckOnline(http.DefaultClient, r.Nodes[0].HTTP) })
 	defer ben.WaitMessage("desk@"+r.ChatDomain, "of patron") // the question is in the rings of every release
 	ctx, cancel := context.WithCancel(context.Background())
 	l := &load{t: t, stop: cancel}
@@ -65,45 +66,26 @@ func startLoad(t *testing.T, r *runningDemo) *load {
 		urls = append(urls, n.HTTP)
 	}
 	for i := range chats {
-		p := newPatron(urls, i)
+		p := demotest.NewPatron(urls, i)
 		l.patrons = append(l.patrons, p)
 		l.wg.Go(func() { l.write(ctx, p, i) })
 	}
 	return l
 }
 
-// checkOnline returns an error while the department reference is not online.
-func checkOnline(client *http.Client, url string) error {
-	res, err := client.Get(url + "/api/v1/departments")
-	if err != nil {
-		return err
-	}
-	defer res.Body.Close()
-	var got []struct{ ID, State string }
-	if err := json.NewDecoder(res.Body).Decode(&got); err != nil {
-		return err
-	}
-	for _, d := range got {
-		if d.ID == "reference" && d.State == "online" {
-			return nil
-		}
-	}
-	return fmt.Errorf("departments: %v", got)
-}
-
-func (l *load) write(ctx context.Context, p *patron, who int) {
-	err := p.open(ctx, "reference", uniqueMessage(who, 0))
+func (l *load) write(ctx context.Context, p *demotest.Patron, who int) {
+	err := p.Open(ctx, "reference", uniqueMessage(who, 0))
 	pause := time.NewTicker(lineEvery)
 	defer pause.Stop()
 	for n := 1; err == nil; n++ {
-		l.note(p.acked[len(p.acked)-1])
+		l.note(p.Acked[len(p.Acked)-1])
 		select {
 		case <-ctx.Done():
 			return
 		case <-pause.C:
 		}
 		// A message that was begun is seen through: only then is it known whether it counts.
-		err = p.post(context.WithoutCancel(ctx), uniqueMessage(who, n))
+		err = p.Post(context.WithoutCancel(ctx), uniqueMessage(who, n))
 	}
 	if ctx.Err() == nil || !errors.Is(err, context.Canceled) {
 		l.mu.Lock()
@@ -112,7 +94,12 @@ func (l *load) write(ctx context.Context, p *patron, who int) {
 	}
 }
 
-func (l *load) note(a ack) {
+// uniqueMessage returns a distinct text for each patron and n.
+func uniqueMessage(who, n int) string {
+	return "line " + strconv.Itoa(n) + " of patron " + strconv.Itoa(who) + " – é 👋 مرحبا <b>&amp;"
+}
+
+func (l *load) note(a demotest.Ack) {
 	l.count.Add(1)
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -136,7 +123,7 @@ func (l *load) answer(r *runningDemo) {
 	stop := l.stop
 	l.stop = func() { cancel(); stop() }
 	for i, account := range []string{"ana", "lena"} {
-		w := newWriter(l.t, r.desk, account, l.patrons[i].chat, i+1)
+		w := newWriter(l.t, r.Desk, account, l.patrons[i].Chat, i+1)
 		l.writers = append(l.writers, w)
 		l.wg.Go(func() {
 			if err := w.write(ctx, "desk@"+r.ChatDomain); err != nil {
@@ -152,7 +139,7 @@ func (l *load) answer(r *runningDemo) {
 func (l *load) waitForAcks(r *runningDemo, n int) {
 	l.t.Helper()
 	target := l.count.Load() + int64(n)
-	r.until(fmt.Sprintf("%d more messages are acknowledged", n), func() error {
+	r.Until(fmt.Sprintf("%d more messages are acknowledged", n), func() error {
 		if got := l.count.Load(); got < target {
 			return fmt.Errorf("%d are missing", target-got)
 		}
@@ -165,16 +152,16 @@ func (l *load) waitForAcks(r *runningDemo, n int) {
 func (l *load) firstAfter(r *runningDemo, moment time.Time) time.Duration {
 	l.t.Helper()
 	var took time.Duration
-	r.until("a message is acknowledged after the kill", func() error {
+	r.Until("a message is acknowledged after the kill", func() error {
 		l.mu.Lock()
 		defer l.mu.Unlock()
 		for _, a := range l.recent {
-			if a.began.After(moment) {
-				took = a.got.Sub(moment)
+			if a.Began.After(moment) {
+				took = a.Got.Sub(moment)
 				return nil
 			}
 		}
-		l.recent = slices.DeleteFunc(l.recent, func(a ack) bool { return a.began.Before(moment) })
+		l.recent = slices.DeleteFunc(l.recent, func(a demotest.Ack) bool { return a.Began.Before(moment) })
 		return errors.New("none yet")
 	})
 	return took
@@ -187,17 +174,17 @@ func (l *load) verify(r *runningDemo) {
 	wrong := 0
 	for i, p := range l.patrons {
 		for _, n := range r.Nodes {
-			var events []event
-			r.until("node "+n.ID+" has caught up", func() (err error) {
-				if events, err = p.history(context.Background(), n.HTTP); err != nil {
+			var events []demotest.Event
+			r.Until("node "+n.ID+" has caught up", func() (err error) {
+				if events, err = p.History(context.Background(), n.HTTP); err != nil {
 					return err
 				}
-				if len(events) == 0 || events[len(events)-1].Seq < p.lastSeq() {
-					return fmt.Errorf("it lacks what came up to %d", p.lastSeq())
+				if len(events) == 0 || events[len(events)-1].Seq < p.LastSeq() {
+					return fmt.Errorf("it lacks what came up to %d", p.LastSeq())
 				}
 				return nil
 			})
-			for _, objection := range checkHistory(p.acked, events) {
+			for _, objection := range demotest.CheckHistory(p.Acked, events) {
 				wrong++
 				if wrong <= 20 {
 					l.t.Errorf("patron %d on %s: %s", i, n.ID, objection)
@@ -209,11 +196,11 @@ func (l *load) verify(r *runningDemo) {
 	for i, w := range l.writers {
 		answers += len(w.acked)
 		for _, n := range r.Nodes {
-			events, err := l.patrons[i].history(context.Background(), n.HTTP)
+			events, err := l.patrons[i].History(context.Background(), n.HTTP)
 			if err != nil {
 				l.t.Fatal(err)
 			}
-			for _, objection := range checkAnswers(w.acked, events) {
+			for _, objection := range demotest.CheckAnswers(w.acked, events) {
 				wrong++
 				l.t.Errorf("%s on %s: %s", w.login.JID, n.ID, objection)
 			}
@@ -240,8 +227,8 @@ func TestKillOneNode(t *testing.T) {
 	l.waitForAcks(r, chats*underLoad/2)
 	for round := range rounds() {
 		killed := time.Now()
-		r.kill(0)
-		r.restart(0)
+		r.Kill(0)
+		r.Restart(0)
 		t.Logf("round %d: next line acknowledged %s after the kill, the start of the program included", round, l.firstAfter(r, killed))
 		l.waitForAcks(r, chats*afterwards/2)
 	}
@@ -259,10 +246,10 @@ func TestKillEachOfThreeNodes(t *testing.T) {
 	for round := range max(rounds(), 3) {
 		i := round % 3
 		killed := time.Now()
-		r.kill(i)
+		r.Kill(i)
 		t.Logf("round %d: %s killed, next line acknowledged after %s", round, r.Nodes[i].ID, l.firstAfter(r, killed))
 		l.waitForAcks(r, chats*afterwards/2)
-		r.restart(i)
+		r.Restart(i)
 		l.waitForAcks(r, chats*afterwards/2)
 	}
 	l.verify(r)
@@ -273,11 +260,11 @@ func TestPageMovesToAnotherNode(t *testing.T) {
 	testenv.Integration(t)
 	t.Parallel()
 	r := start(t, 3)
-	xmpptest.StartSlixmpp(t, r.login("ben", 0))
+	xmpptest.StartSlixmpp(t, r.Login("ben", 0))
 	page := startBrowser(t, r.Nodes[1].HTTP+"/chat/reference")
 	page.ask("Is anybody there?")
 	page.say("before")
-	r.kill(1)
+	r.Kill(1)
 	page.say("after")
 	want := []string{"patron: Is anybody there?", "patron: before", "patron: after"}
 	if got := page.lines(); !slices.Equal(got, want) {

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
@@ -23,7 +24,7 @@ func TestLibrariesManual(t *testing.T) {
 		t.Fatal(err)
 	}
 	r, home := start(t, 1), t.TempDir()
-	err = errors.Join(os.Symlink(binary(t), filepath.Join(home, "refdesk")), os.Symlink(filepath.Join(r.Dir, "n0", "data"), filepath.Join(home, "data")))
+	err = errors.Join(os.Symlink(demotest.Binary(t), filepath.Join(home, "refdesk")), os.Symlink(filepath.Join(r.Dir, "n0", "data"), filepath.Join(home, "data")))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -67,9 +68,9 @@ func TestPartnersAnswerInTheEvening(t *testing.T) {
 		}
 	}
 	state("closed")
-	ana := xmpptest.StartSendxmpp(t, r.login("ana", 0))
+	ana := xmpptest.StartSendxmpp(t, r.Login("ana", 0))
 	state("online")
-	if err := newPatron([]string{r.HTTP}, 0).open(t.Context(), "harbour", "What does a late book cost?"); err != nil {
+	if err := demotest.NewPatron([]string{r.HTTP}, 0).Open(t.Context(), "harbour", "What does a late book cost?"); err != nil {
 		t.Fatal(err)
 	}
 	ana.WaitMessage("Guest is waiting")

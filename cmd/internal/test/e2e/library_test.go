@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
@@ -23,12 +24,12 @@ func TestMessageLostWithLeader(t *testing.T) {
 			onLibraryServer(t, server, func(s *linkedChat) {
 				s.writeToStoppedLeader("It is due on Friday.", func() {
 					s.ana.Ask(xmpptest.LibraryDomain, ping) // so the server has passed the message on
-					s.kill(s.leader)
+					s.Kill(s.leader)
 				})
 				s.staffSends("As I said, it is due on Friday.")
 				if n := len(s.received(s.chat, `"Which book?"`)); n != 1 {
 					s.requireSameTerm()
-					s.t.Errorf("it was told %d times", n)
+					s.T.Errorf("it was told %d times", n)
 				}
 			})
 		})
@@ -41,7 +42,7 @@ func TestCleanShutdownTellsStaffWhatArrived(t *testing.T) {
 		s.requireSameTerm()
 		s.term = 0
 		if err := syscall.Kill(s.Nodes[s.leader].PID, syscall.SIGTERM); err != nil {
-			s.t.Fatal(err)
+			s.T.Fatal(err)
 		}
 		s.awaitLeader(s.leader)
 		s.reads(s.chat, `"Which book?". If you wrote anything after it`)
@@ -56,10 +57,10 @@ func TestMessageDelayedByPausedLeader(t *testing.T) {
 		s.staffSends("It is due on Friday.")
 		paused := s.Nodes[s.leader]
 		if err := syscall.Kill(paused.PID, syscall.SIGCONT); err != nil {
-			s.t.Fatal(err)
+			s.T.Fatal(err)
 		}
-		s.until("the old leader follows", func() error {
-			if now := s.status(s.leader).Leader; now == "" || now == paused.ID {
+		s.Until("the old leader follows", func() error {
+			if now := s.Status(s.leader).Leader; now == "" || now == paused.ID {
 				return fmt.Errorf("for it, %q leads", now)
 			}
 			return nil
@@ -103,30 +104,30 @@ func (s *linkedChat) begin(t *testing.T, lib *xmpptest.Library) {
 	r := start(t, 3, "--set", "xmpp.component.server="+lib.Component, "--set", "xmpp.component.domain="+xmpptest.ComponentDomain,
 		"--set", "xmpp.component.secret="+xmpptest.ComponentSecret, "--set", "xmpp.component.staff_domain="+xmpptest.LibraryDomain)
 	for i := range r.Nodes {
-		r.waitReady(i)
+		r.WaitReady(i)
 	}
-	r.mustRun("staff", "address", "--everybody", "--dir", r.data(0))
+	r.mustRun("staff", "address", "--everybody", "--dir", r.DataDir(0))
 	s.shift = &shift{runningDemo: r, bot: "desk@" + xmpptest.ComponentDomain, chat: "line1@" + xmpptest.ComponentDomain}
 	s.leader = s.awaitLeader(-1)
 	s.other = (s.leader + 1) % len(r.Nodes)
-	r.HTTP, r.stuck = r.Nodes[s.other].HTTP, s.requireSameTerm
+	r.HTTP, r.Stuck = r.Nodes[s.other].HTTP, s.requireSameTerm
 	s.ana = xmpptest.StartSlixmpp(t, lib.Login("ana"))
 	s.staff = s.ana
 	s.reads(s.bot, "Please accept their requests")
-	s.patron = newPatron([]string{r.HTTP}, 0)
-	s.until("Ana is on duty, so that a chat opens", func() error { return s.patron.open(t.Context(), "reference", "How do I renew?") })
+	s.patron = demotest.NewPatron([]string{r.HTTP}, 0)
+	s.Until("Ana is on duty, so that a chat opens", func() error { return s.patron.Open(t.Context(), "reference", "How do I renew?") })
 	s.reads(s.bot, "How do I renew?")
-	s.ana.Say(s.bot, s.patron.chat)
+	s.ana.Say(s.bot, s.patron.Chat)
 	s.reads(s.chat, "How do I renew?")
 	s.staffSends("Which book?")
 }
 
 // awaitLeader waits until a node other than old leads, and expects the desk to stay in that term.
 func (s *linkedChat) awaitLeader(old int) (leader int) {
-	s.t.Helper()
+	s.T.Helper()
 	s.term = 0
-	s.until("a node leads", func() error {
-		status := s.status(s.other)
+	s.Until("a node leads", func() error {
+		status := s.Status(s.other)
 		for i, n := range s.Nodes {
 			if n.ID == status.Leader && i != old {
 				leader, s.term = i, status.Term
@@ -140,26 +141,26 @@ func (s *linkedChat) awaitLeader(old int) (leader int) {
 
 // requireSameTerm ends the attempt if the desk has left the term that the test expects.
 func (s *linkedChat) requireSameTerm() {
-	if now := s.status(s.other).Term; s.term != 0 && now > s.term {
+	if now := s.Status(s.other).Term; s.term != 0 && now > s.term {
 		s.upset = true
-		s.t.Skipf("the desk went from term %d to %d by itself, so the test begins anew", s.term, now)
+		s.T.Skipf("the desk went from term %d to %d by itself, so the test begins anew", s.term, now)
 	}
 }
 
 // writeToStoppedLeader stops the leader, has Ana write a message, and calls then. It returns once
 // she has learnt that the message hasn't arrived.
 func (s *linkedChat) writeToStoppedLeader(text string, then func()) {
-	s.t.Helper()
+	s.T.Helper()
 	s.requireSameTerm()
 	s.term = 0
-	stopThreads(s.t, s.Nodes[s.leader].PID)
+	stopThreads(s.T, s.Nodes[s.leader].PID)
 	s.ana.Say(s.chat, text)
 	then()
 	s.awaitLeader(s.leader)
 	s.reads(s.chat, `"Which book?". If you wrote anything after it`)
-	s.until("Ana is told whose message it is", func() error {
+	s.Until("Ana is told whose message it is", func() error {
 		// If the leader hadn't yet recorded that she has the chat's introduction, she gets that again instead of a reminder.
-		if len(s.received(s.chat, "Line 1 is chat "+s.patron.chat)) == 0 && len(s.received(s.chat, "NEW CHAT ON LINE 1")) < 2 {
+		if len(s.received(s.chat, "Line 1 is chat "+s.patron.Chat)) == 0 && len(s.received(s.chat, "NEW CHAT ON LINE 1")) < 2 {
 			return fmt.Errorf("she has %q", s.ana.Received(s.chat))
 		}
 		return nil

@@ -8,6 +8,7 @@ import (
 
 	"refdesk/cluster/lib/testenv"
 	"refdesk/gateway/xmpp/xmpptest"
+	"refdesk/gateway/xmpp/xmpptest/converse"
 )
 
 // Converse drops messages that closely follow the first one from a JID.
@@ -17,17 +18,17 @@ func TestAssignedTicketInConverse(t *testing.T) {
 	t.Parallel()
 	site := testenv.FreeAddr(t)
 	r := start(t, 1, "--set", "http.sites=http://"+site)
-	r.waitReady(0)
+	r.WaitReady(0)
 
-	login := r.login("ana", 0)
-	login.Addr = plainWeb(r.desk)
+	login := r.Login("ana", 0)
+	login.Addr = plainWeb(r.Desk)
 	login.Site = site
-	ana := &shift{runningDemo: r, staff: xmpptest.StartConverse(t, login)}
+	ana := &shift{runningDemo: r, staff: converse.Start(t, login)}
 	bot := "desk@" + r.ChatDomain
 	ticket := "t1@" + r.ChatDomain
 
-	phone := xmpptest.StartSlixmpp(t, r.login("ana", 0))
-	lena := xmpptest.StartSlixmpp(t, r.login("lena", 0))
+	phone := xmpptest.StartSlixmpp(t, r.Login("ana", 0))
+	lena := xmpptest.StartSlixmpp(t, r.Login("lena", 0))
 	lena.Say(bot, "!ticket #reference ida@example.org Could you scan the parish map?")
 	for _, end := range []string{"First", "Second"} {
 		lena.Say(ticket, "!note "+strings.Repeat("atlas ", 500)+end)

@@ -11,6 +11,7 @@ import (
 
 	"refdesk/bridge/mail"
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // followUp replies to an email of the desk with every token that it carried, and returns the text.
@@ -45,7 +46,7 @@ func (g *mailRig) assertLostTokensFail(lost *mail.Message, strangers string) {
 func TestRecoveryReusesNoTokens(t *testing.T) {
 	testenv.SkipIfShort(t)
 	t.Parallel()
-	g := newMailRig(t, 3, binary(t))
+	g := newMailRig(t, 3, demotest.Binary(t))
 	kept := g.ask(0, "kept")
 	if objections := g.agree(); objections != nil {
 		t.Fatalf("nodes did not converge: %v", objections)
@@ -70,13 +71,13 @@ func TestRecoveryReusesNoTokens(t *testing.T) {
 
 	g.assertLostTokensFail(lostMail, strangers)
 	g.assertTicketHas(kept, g.followUp("kept", lostAnswer), true)
-	assertVerifies(t, "--dir", g.nodes[0].dir)
+	demotest.AssertVerifies(t, "--dir", g.nodes[0].dir)
 }
 
 func TestRestoringTwiceReusesNoTokens(t *testing.T) {
 	testenv.SkipIfShort(t)
 	t.Parallel()
-	g := newMailRig(t, 1, binary(t))
+	g := newMailRig(t, 1, demotest.Binary(t))
 	kept := g.ask(0, "kept")
 	keptMail := g.answer(0, kept)
 

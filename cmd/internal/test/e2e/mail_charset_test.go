@@ -18,7 +18,7 @@ func TestTicketSaysThatCharactersMayBeWrong(t *testing.T) {
 	t.Parallel()
 	r := start(t, 1)
 	staff := startBrowser(t, r.Staff)
-	staff.signIn(r.operator(t, "ana"))
+	staff.signIn(r.Operator(t, "ana"))
 
 	for i, charset := range []string{"windows-1252", "utf-8"} {
 		raw := fmt.Sprintf("From: mia@patron.test\r\nTo: help@localhost\r\nSubject: Fee %d\r\nMessage-ID: <%d@patron.test>\r\n"+
@@ -28,7 +28,7 @@ func TestTicketSaysThatCharactersMayBeWrong(t *testing.T) {
 		}
 
 		want := fmt.Sprintf("Is it £5 or £1%d?", i)
-		r.until("the ticket", func() error {
+		r.Until("the ticket", func() error {
 			staff.Do(chromedp.Navigate(fmt.Sprint(r.Staff, "/tickets/", i+1)))
 			if got := staff.try(`document.querySelector(".letter")?.textContent.trim() ?? ""`); got != want {
 				return fmt.Errorf("got %q, want %q", got, want)

@@ -4,7 +4,6 @@ package e2e
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -13,7 +12,6 @@ import (
 	"net/http"
 	"net/url"
 	"regexp"
-	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -23,6 +21,7 @@ import (
 	"github.com/emersion/go-smtp"
 
 	"refdesk/bridge/mail"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // How much mail a proof brings, and how often it kills who sends and reads it.
@@ -38,7 +37,7 @@ func TestMailUnderKills(t *testing.T) {
 		t.Skip("fifty kills take minutes: make proof")
 	}
 	m := startMailedOn(t, 3, highLimitFlags()...)
-	m.until("the mailbox is read", func() error { // what comes before that is not the desk's
+	m.Until("the mailbox is read", func() error { // what comes before that is not the desk's
 		m.box.Drop("desk", question("probe"+strconv.Itoa(rand.Int())))
 		if len(m.box.Mails("desk", "Refdesk/Done")) == 0 {
 			return errors.New("nothing is filed")
@@ -50,7 +49,7 @@ func TestMailUnderKills(t *testing.T) {
 	defer wg.Wait()
 	defer stop()
 	staff := newWebClient(t)
-	staff.signIn(m.Nodes[0], m.operator(t, "ana"))
+	staff.signIn(m.Nodes[0], m.Operator(t, "ana"))
 	wg.Go(func() { m.answerAll(ctx, staff.client) })
 	for round := range mailKills {
 		for i := range mailsPerKill {
@@ -59,9 +58,9 @@ func TestMailUnderKills(t *testing.T) {
 		time.Sleep(rand.N(2 * time.Second)) // a kill at any moment
 		// This test sends more questions than the desk acknowledges in an hour, so the status warns
 		// about that limit. The limit does not apply to staff replies, which must all arrive.
-		leader := m.leader("The hourly limit on automatic emails was reached")
-		m.kill(leader)
-		m.restart(leader)
+		leader := m.Leader("The hourly limit on automatic emails was reached")
+		m.Kill(leader)
+		m.Restart(leader)
 		t.Logf("round %d: %s killed; %d questions are filed, %d mails delivered", round, m.Nodes[leader].ID, len(m.box.Mails("desk", "Refdesk/Done")), len(m.box.Mails("alice", "")))
 	}
 	m.settled(mailKills * mailsPerKill)
@@ -71,41 +70,6 @@ func TestMailUnderKills(t *testing.T) {
 func question(id string) string {
 	return "From: Alice <alice+" + id + "@patron.test>\r\nTo: help@desk.test\r\nSubject: Question " + id + "\r\nDate: " + time.Now().Format(time.RFC1123Z) +
 		"\r\nMessage-ID: <" + id + "@patron.test>\r\n\r\nThis is question " + id + ".\r\n"
-}
-
-// leader returns the index in r.Nodes of the Raft leader. It waits until `refdesk status` names a
-// leader and reports no problems other than those whose titles are in allowedProblems.
-func (r *runningDemo) leader(allowedProblems ...string) int {
-	r.t.Helper()
-	at := -1
-	r.until("a node leads", func() error {
-		code, out, errs := refdesk(r.t, "status", "--json", "--dir", r.data(0))
-		var status struct {
-			Leader   string
-			Problems []string
-		}
-		if err := json.Unmarshal([]byte(out), &status); err != nil {
-			return fmt.Errorf("%w: %s", err, errs)
-		}
-
-		for _, problem := range status.Problems {
-			if title, _, _ := strings.Cut(problem, "."); !slices.Contains(allowedProblems, title) {
-				return errors.New(problem)
-			}
-		}
-		if code != 0 && len(status.Problems) == 0 {
-			return errors.New(errs)
-		}
-
-		for i, n := range r.Nodes {
-			if n.ID == status.Leader {
-				at = i
-				return nil
-			}
-		}
-		return errors.New("nobody leads")
-	})
-	return at
 }
 
 // answerAll answers every ticket as it comes, on whatever node, until ctx ends. A form that may have been taken is sent again with
@@ -131,7 +95,7 @@ func (m *mailed) answerAll(ctx context.Context, client *http.Client) {
 
 // post submits a form and returns the response status, or 0 if there was no response.
 func post(ctx context.Context, client *http.Client, address string, form url.Values) int {
-	ctx, cancel := context.WithTimeout(ctx, attempt)
+	ctx, cancel := context.WithTimeout(ctx, demotest.AttemptTimeout)
 	defer cancel()
 	req, err := http.NewRequestWithContext(ctx, http.MethodPost, address, strings.NewReader(form.Encode()))
 	if err != nil {
@@ -150,7 +114,7 @@ var answerText = regexp.MustCompile(`^Answer (\d+)\.`)
 
 // settled waits until every question has its answer, and objects to what came twice without a word in its ticket.
 func (m *mailed) settled(questions int) {
-	m.t.Helper()
+	m.T.Helper()
 	var answers map[string]map[string]int // by patron and Message-ID: how often it came
 	var ticket map[string]string          // by Message-ID
 	count, moved := 0, time.Now()
@@ -158,7 +122,7 @@ func (m *mailed) settled(questions int) {
 		answers, ticket = map[string]map[string]int{}, map[string]string{}
 		mails := m.box.Mails("alice", "")
 		for _, raw := range mails {
-			got := mail.Parse(m.t.Context(), strings.NewReader(raw))
+			got := mail.Parse(m.T.Context(), strings.NewReader(raw))
 			text := answerText.FindStringSubmatch(got.Text)
 			if text == nil || len(got.To) == 0 {
 				continue // an acknowledgement
@@ -183,16 +147,16 @@ func (m *mailed) settled(questions int) {
 			break
 		}
 		if time.Since(moved) > timeout {
-			m.t.Fatalf("%d of %d questions have no answer, and nothing has moved for %s", missing, questions, timeout)
+			m.T.Fatalf("%d of %d questions have no answer, and nothing has moved for %s", missing, questions, timeout)
 		}
 		time.Sleep(time.Second) // between two looks
 	}
-	staff := newWebClient(m.t.(*testing.T))
-	staff.signIn(m.Nodes[0], m.operator(m.t, "ana"))
+	staff := newWebClient(m.T.(*testing.T))
+	staff.signIn(m.Nodes[0], m.Operator(m.T, "ana"))
 	twice := 0
 	for to, ids := range answers {
 		if len(ids) != 1 {
-			m.t.Errorf("%s got %d different answers to one question", to, len(ids))
+			m.T.Errorf("%s got %d different answers to one question", to, len(ids))
 		}
 		for id, n := range ids {
 			if n == 1 {
@@ -200,11 +164,11 @@ func (m *mailed) settled(questions int) {
 			}
 			twice++
 			if page := staff.get(nodeURL(m.Nodes[0], "staff.localhost", "/tickets/"+ticket[id])); !strings.Contains(string(page), "An email was resent") {
-				m.t.Errorf("%s got an answer %d times, and its ticket doesn't say so", to, n)
+				m.T.Errorf("%s got an answer %d times, and its ticket doesn't say so", to, n)
 			}
 		}
 	}
-	m.t.Logf("%d questions answered; %d answers were at the dot when the leader died, and came twice", questions, twice)
+	m.T.Logf("%d questions answered; %d answers were at the dot when the leader died, and came twice", questions, twice)
 }
 
 // slowFilter is a mail server that takes 90 s to answer the final dot of mails to slow@.
@@ -272,7 +236,7 @@ func TestServerThatAnswersAfterNinetySeconds(t *testing.T) {
 		_ = res.Body.Close()
 		time.Sleep(time.Second) // one after the other
 	}
-	r.until("both have arrived", func() error {
+	r.Until("both have arrived", func() error {
 		f.mu.Lock()
 		defer f.mu.Unlock()
 		if len(f.got) < 2 {

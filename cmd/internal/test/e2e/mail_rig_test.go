@@ -14,6 +14,7 @@ import (
 	"refdesk/bridge/mail"
 	"refdesk/bridge/mailtest"
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // mailRig is a rig that receives email over SMTP and sends it through Postfix.
@@ -38,7 +39,7 @@ func mailFlags(server string) []string {
 func (g *rig) waitStatus(i, code int, text string) {
 	g.t.Helper()
 	err := poll(func() error {
-		if got, out, errs := refdesk(g.t, "status", "--dir", g.nodes[i].dir); got != code || !strings.Contains(out, text) {
+		if got, out, errs := demotest.Run(g.t, "status", "--dir", g.nodes[i].dir); got != code || !strings.Contains(out, text) {
 			return fmt.Errorf("status exits with %d, want %d and %q: %s%s", got, code, text, out, errs)
 		}
 		return nil
@@ -52,7 +53,7 @@ func (g *rig) waitStatus(i, code int, text string) {
 func (g *mailRig) deliver(i int, patron, to, headers, text string) {
 	g.t.Helper()
 	from := "alice+" + patron + "@patron.test"
-	raw := fmt.Sprintf("From: %s\r\nTo: %s\r\nMessage-ID: <%s@patron.test>\r\n%s\r\n\r\n%s\r\n", from, to, newID(), headers, text)
+	raw := fmt.Sprintf("From: %s\r\nTo: %s\r\nMessage-ID: <%s@patron.test>\r\n%s\r\n\r\n%s\r\n", from, to, demotest.NewID(), headers, text)
 	if err := poll(func() error { return smtp.SendMail(g.Nodes[i].SMTP, nil, from, []string{to}, []byte(raw)) }); err != nil {
 		g.t.Fatal(err)
 	}
@@ -62,7 +63,7 @@ func (g *mailRig) deliver(i int, patron, to, headers, text string) {
 func (g *mailRig) staffPage(i int, path string) string {
 	g.t.Helper()
 	staff := newWebClient(g.t)
-	staff.signIn(g.Nodes[i], g.operator(g.t, "ana"))
+	staff.signIn(g.Nodes[i], g.Operator(g.t, "ana"))
 	return string(staff.get(nodeURL(g.Nodes[i], "staff.localhost", path)))
 }
 
@@ -77,9 +78,9 @@ func (g *mailRig) ask(i int, patron string) (ticket string) {
 func (g *mailRig) answer(i int, ticket string) *mail.Message {
 	g.t.Helper()
 	staff := newWebClient(g.t)
-	staff.signIn(g.Nodes[i], g.operator(g.t, "ana"))
+	staff.signIn(g.Nodes[i], g.Operator(g.t, "ana"))
 
-	key := newID()
+	key := demotest.NewID()
 	text := "Shelf " + key[:8] + "."
 	address := nodeURL(g.Nodes[i], "staff.localhost", "/tickets/"+ticket+"/reply")
 	testenv.Eventually(g.t, "the reply is accepted", func() bool {

@@ -14,6 +14,7 @@ import (
 	"refdesk/bridge/mail"
 	"refdesk/bridge/mailtest"
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // sentRig is a mailRig whose test files emails in the mailbox's Sent folder, as a provider does.
@@ -70,7 +71,7 @@ func (g *sentRig) waitSent(want string) {
 func (g *sentRig) post(path string, pairs ...string) {
 	g.t.Helper()
 	staff := newWebClient(g.t)
-	staff.signIn(g.Nodes[0], g.operator(g.t, "ana"))
+	staff.signIn(g.Nodes[0], g.Operator(g.t, "ana"))
 	staff.send(nodeURL(g.Nodes[0], "staff.localhost", path), "", nil, pairs...)
 }
 
@@ -80,12 +81,12 @@ func TestSweepOfSentWithSplitAndRestore(t *testing.T) {
 	box := mailtest.StartDovecot(t)
 	server := mailtest.Loopback(mailtest.StartPostfix(t, box, "").MX)
 	flags := append(mailFlags(server), mailboxFlags(t, box)...)
-	g := &sentRig{&mailRig{box: box, rig: newRig(t, 1, binary(t), false, nil, flags...)}, map[string]string{}}
+	g := &sentRig{&mailRig{box: box, rig: newRig(t, 1, demotest.Binary(t), false, nil, flags...)}, map[string]string{}}
 	swept := &sweepRig{rig: g.rig, box: box}
 	dir := g.nodes[0].dir
 	reply := func(ticket, name string) (raw, messageID string) {
 		t.Helper()
-		g.post("/tickets/"+ticket+"/reply", "key", newID(), "text", "Text of "+name+".", "sure", "1")
+		g.post("/tickets/"+ticket+"/reply", "key", demotest.NewID(), "text", "Text of "+name+".", "sure", "1")
 		return g.file(name, "Text of "+name+".")
 	}
 

@@ -15,6 +15,7 @@ import (
 	"refdesk/bridge/mailtest"
 	"refdesk/cluster/lib/testenv"
 	"refdesk/cmd/internal/test/compat"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // sweepRig is a rig that reads a mailbox in Dovecot.
@@ -85,7 +86,7 @@ func (g *sweepRig) erase(node int, patron string) string {
 func (g *sweepRig) waitListed(node int, want string) {
 	g.t.Helper()
 	err := poll(func() error {
-		_, out, _ := refdesk(g.t, "erase", "--list", "--dir", g.nodes[node].dir)
+		_, out, _ := demotest.Run(g.t, "erase", "--list", "--dir", g.nodes[node].dir)
 		if rows := strings.Split(out, "\n"); len(rows) < 2 || !strings.HasSuffix(rows[1], "  "+want) {
 			return fmt.Errorf("got erasures\n%s\nwant %q in the last column", out, want)
 		}
@@ -100,7 +101,7 @@ func (g *sweepRig) waitListed(node int, want string) {
 func (g *sweepRig) importSkipped(warning string) {
 	g.t.Helper()
 	status := func() string {
-		_, out, _ := refdesk(g.t, "status", "--dir", g.nodes[0].dir)
+		_, out, _ := demotest.Run(g.t, "status", "--dir", g.nodes[0].dir)
 		return out
 	}
 
@@ -120,7 +121,7 @@ func TestSweepAfterUpgradeAndFailover(t *testing.T) {
 	t.Log("the sweep goes on while the desk is on hold")
 	hold := filepath.Join(filepath.Dir(g.nodes[0].file), "hold")
 	mustSucceed(t, os.WriteFile(hold, nil, 0o600))
-	g.program = binary(t)
+	g.program = demotest.Binary(t)
 	for i := range g.nodes {
 		g.shutDown(i)
 		g.ensureRunning(i)
@@ -149,7 +150,7 @@ func TestSweepAfterUpgradeAndFailover(t *testing.T) {
 func TestSweepAfterCloneRestoreAndMove(t *testing.T) {
 	testenv.Integration(t)
 	t.Parallel()
-	g := newSweepRig(t, 1, binary(t))
+	g := newSweepRig(t, 1, demotest.Binary(t))
 	node := g.nodes[0]
 	g.write("ann", "bob", "cy", "dee", "eve")
 	g.waitDone("ann bob cy dee eve")

@@ -22,6 +22,7 @@ import (
 	"time"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // manualFile is the first page of the documentation for administrators.
@@ -62,7 +63,7 @@ func openManual(t *testing.T) *manual {
 		}
 	}
 	m.program, m.download = filepath.Join(m.dir, "installed"), filepath.Join(m.dir, "downloaded")
-	if out, err := testenv.Command("sh", "-c", `cp "$0" "$1" && cp "$0" "$2"`, binary(t), m.program, m.download).CombinedOutput(); err != nil {
+	if out, err := testenv.Command("sh", "-c", `cp "$0" "$1" && cp "$0" "$2"`, demotest.Binary(t), m.program, m.download).CombinedOutput(); err != nil {
 		t.Fatalf("copy the program: %v, %s", err, out)
 	}
 	unit, err := os.ReadFile(filepath.Join(packaging, "refdesk.service"))
@@ -122,7 +123,7 @@ type machine struct {
 	id, root            string
 	http, xmpp, cluster string
 	service             *exec.Cmd
-	log                 lockedFile
+	log                 demotest.Log
 	ended               chan struct{}
 	words               []string // what stands for others in this machine's commands
 }
@@ -151,7 +152,7 @@ func (m *manual) machine(id string) *machine {
 	m.t.Cleanup(func() {
 		x.stop()
 		if m.t.Failed() {
-			m.t.Logf("log of %s:\n%s", id, x.log.tail())
+			m.t.Logf("log of %s:\n%s", id, x.log.Tail())
 		}
 	})
 	return x
@@ -230,7 +231,7 @@ func (x *machine) systemctl(command string) {
 	case "reload":
 		x.assertOutput("", x.m.reload, "$MAINPID", strconv.Itoa(x.service.Process.Pid))
 		if err := poll(func() error {
-			if !strings.Contains(x.log.tail(), "configuration reloaded") {
+			if !strings.Contains(x.log.Tail(), "configuration reloaded") {
 				return errors.New("the log doesn't say so")
 			}
 			return nil
@@ -558,7 +559,7 @@ func (m *manual) restore(old *machine, join [3]string, lose func()) *machine {
 func (x *machine) asked(email string) {
 	x.m.t.Helper()
 	body, err := json.Marshal(map[string]string{
-		"id": newID(), "department": "reference", "question": "Where is the map room?", "email": email,
+		"id": demotest.NewID(), "department": "reference", "question": "Where is the map room?", "email": email,
 	})
 	if err != nil {
 		x.m.t.Fatal(err)

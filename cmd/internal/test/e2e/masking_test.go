@@ -12,12 +12,13 @@ import (
 	"testing"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // runOnFirstNode runs a CLI command that must succeed, and returns its output.
 func runOnFirstNode(t *testing.T, r *runningDemo, args ...string) string {
 	t.Helper()
-	code, out, errs := refdesk(t, append(args, "--dir", r.data(0))...)
+	code, out, errs := demotest.Run(t, append(args, "--dir", r.DataDir(0))...)
 	if code != 0 {
 		t.Fatalf("%v: exit %d, %s%s", args, code, out, errs)
 	}
@@ -26,7 +27,7 @@ func runOnFirstNode(t *testing.T, r *runningDemo, args ...string) string {
 
 // waitForStaffPage waits until a page contains all the wanted texts.
 func waitForStaffPage(r *runningDemo, client *webClient, path string, wanted ...string) {
-	r.until(path+" has the expected text", func() error {
+	r.Until(path+" has the expected text", func() error {
 		request, err := http.NewRequest(http.MethodGet, nodeURL(r.Nodes[0], "staff.localhost", path), nil)
 		_, page := client.do(request, err)
 		for _, want := range wanted {
@@ -41,8 +42,8 @@ func waitForStaffPage(r *runningDemo, client *webClient, path string, wanted ...
 func TestCardMaskingInChat(t *testing.T) {
 	t.Parallel()
 	r := start(t, 1)
-	newWriter(t, r.desk, "ana", "1", 0).signIn(t)
-	r.until("the department is online", func() error { return checkOnline(http.DefaultClient, r.Nodes[0].HTTP) })
+	newWriter(t, r.Desk, "ana", "1", 0).signIn(t)
+	r.Until("the department is online", func() error { return demotest.CheckOnline(http.DefaultClient, r.Nodes[0].HTTP) })
 
 	const kept = "item 30569309025904, https://find.example/?pid=5500000000000004"
 	b := startBrowser(t, r.Nodes[0].HTTP+"/chat/reference")
@@ -53,7 +54,7 @@ func TestCardMaskingInChat(t *testing.T) {
 	runOnFirstNode(t, r, "settings", "texts.keep-card-numbers", "on")
 	b.say("Record 4111111111111111")
 	lena := newWebClient(t)
-	lena.signIn(r.Nodes[0], r.operator(t, "lena"))
+	lena.signIn(r.Nodes[0], r.Operator(t, "lena"))
 	waitForStaffPage(r, lena, "/chats/1", "card number removed", "Record 4111111111111111")
 }
 
@@ -68,7 +69,7 @@ func TestCardMaskingInEmail(t *testing.T) {
 	}
 
 	lena := newWebClient(t)
-	lena.signIn(r.Nodes[0], r.operator(t, "lena"))
+	lena.signIn(r.Nodes[0], r.Operator(t, "lena"))
 	waitForStaffPage(r, lena, "/tickets/1", "Charge [card number] for 30569309025904", "payment card was removed")
 	waitForStaffPage(r, lena, "/outbox/1", "We removed a number that looked like a payment card")
 }
@@ -79,7 +80,7 @@ func TestImportMaskingAndErasure(t *testing.T) {
 	const heading = "Chat ID,Name,Answerer,Timestamp,Initial Question,Transcript\n"
 	r := start(t, 1)
 	lena := newWebClient(t)
-	lena.signIn(r.Nodes[0], r.operator(t, "lena"))
+	lena.signIn(r.Nodes[0], r.Operator(t, "lena"))
 
 	file := filepath.Join(t.TempDir(), "chats.csv")
 	row := `1,Tova Okafor,Pat Reed,2024-03-14 09:00:00,请问王小明的书 AB 12-34,"09:00:30 - Pat Reed : Yes Tova: https://find.example/r/990012345670"`

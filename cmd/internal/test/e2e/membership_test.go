@@ -3,7 +3,6 @@
 package e2e
 
 import (
-	"encoding/json"
 	"errors"
 	"fmt"
 	"net"
@@ -16,54 +15,17 @@ import (
 	"time"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
-
-// data returns the data directory of node i.
-func (r *runningDemo) data(i int) string {
-	return filepath.Join(filepath.Dir(r.Nodes[i].Start[3]), "data")
-}
 
 // mustRun runs refdesk, requires success and returns its output.
 func (r *runningDemo) mustRun(args ...string) string {
-	r.t.Helper()
-	code, out, errs := refdesk(r.t, args...)
+	r.T.Helper()
+	code, out, errs := demotest.Run(r.T, args...)
 	if code != 0 {
-		r.t.Fatalf("refdesk %q: exit %d: %s", args, code, errs)
+		r.T.Fatalf("refdesk %q: exit %d: %s", args, code, errs)
 	}
 	return out
-}
-
-// deskStatus is what `refdesk status --json` says, by the contract of the command line.
-type deskStatus struct {
-	Leader   string   `json:"leader"`
-	Term     uint64   `json:"term"`
-	Quorum   bool     `json:"quorum"`
-	Words    string   `json:"words"`
-	Problems []string `json:"problems"`
-	Backup   struct {
-		Node    string `json:"node"`
-		Place   string `json:"place"`
-		Trouble string `json:"trouble"`
-	} `json:"backup"`
-	Nodes []struct {
-		ID       string `json:"id"`
-		Voter    bool   `json:"voter"`
-		Up       bool   `json:"up"`
-		Lag      uint64 `json:"lag"`
-		Level    uint64 `json:"level"`
-		DiskFree uint64 `json:"disk_free"`
-	} `json:"nodes"`
-}
-
-// status returns node i's status, even if it reports problems.
-func (r *runningDemo) status(i int) deskStatus {
-	r.t.Helper()
-	_, out, errs := refdesk(r.t, "status", "--json", "--dir", r.data(i))
-	var s deskStatus
-	if err := json.Unmarshal([]byte(out), &s); err != nil {
-		r.t.Fatalf("refdesk status: %v, %s", err, errs)
-	}
-	return s
 }
 
 // startGrowable returns a demo of one node whose port to other nodes is open.
@@ -74,23 +36,23 @@ func startGrowable(t testing.TB) *runningDemo {
 
 // join adds a node with `refdesk join`, starts it and waits until it is a voter.
 func (r *runningDemo) join(id string) {
-	r.t.Helper()
-	base := testenv.Ports(r.t, 5)
+	r.T.Helper()
+	base := testenv.Ports(r.T, 5)
 	addr := func(i int) string { return net.JoinHostPort("127.0.0.1", strconv.Itoa(base+i)) }
-	dir := filepath.Join(r.t.TempDir(), id)
-	token := strings.TrimSpace(r.mustRun("token", "--dir", r.data(0)))
+	dir := filepath.Join(r.T.TempDir(), id)
+	token := strings.TrimSpace(r.mustRun("token", "--dir", r.DataDir(0)))
 	said := r.mustRun("join", token, dir, "--id", id, "--cluster", addr(4), "--http", addr(0), "--xmpp", addr(2), "--url", "http://localhost:"+strconv.Itoa(base))
 	start := regexp.MustCompile(`refdesk (serve -c \S+)`).FindStringSubmatch(said)
 	if start == nil {
-		r.t.Fatalf("refdesk join says %q", said)
+		r.T.Fatalf("refdesk join says %q", said)
 	}
-	r.Nodes = append(r.Nodes, node{
-		ID: id, HTTP: "http://localhost:" + strconv.Itoa(base), XMPP: addr(2), Start: append([]string{binary(r.t)}, strings.Fields(start[1])...),
+	r.Nodes = append(r.Nodes, demotest.Node{
+		ID: id, HTTP: "http://localhost:" + strconv.Itoa(base), XMPP: addr(2), Start: append([]string{demotest.Binary(r.T)}, strings.Fields(start[1])...),
 	})
 	r.serve(len(r.Nodes) - 1)
-	r.waitReady(len(r.Nodes) - 1)
-	r.until(id+" votes", func() error {
-		for _, n := range r.status(0).Nodes {
+	r.WaitReady(len(r.Nodes) - 1)
+	r.Until(id+" votes", func() error {
+		for _, n := range r.Status(0).Nodes {
 			if n.ID == id && n.Voter {
 				return nil
 			}
@@ -101,36 +63,36 @@ func (r *runningDemo) join(id string) {
 
 // serve starts node i, which the demo knows nothing of.
 func (r *runningDemo) serve(i int) {
-	r.t.Helper()
+	r.T.Helper()
 	n := r.Nodes[i]
 	cmd := testenv.Command(n.Start[0], n.Start[1:]...)
-	cmd.Stdout, cmd.Stderr = r.log, r.log
+	cmd.Stdout, cmd.Stderr = r.Log, r.Log
 	if err := cmd.Start(); err != nil {
-		r.t.Fatal(err)
+		r.T.Fatal(err)
 	}
-	r.own[n.ID] = cmd
+	r.Own[n.ID] = cmd
 }
 
 // leave gracefully removes node i and waits for it to exit.
 func (r *runningDemo) leave(i int) {
-	r.t.Helper()
+	r.T.Helper()
 	id := r.Nodes[i].ID
-	if said := r.mustRun("leave", "--dir", r.data(i)); !strings.Contains(said, id+" is leaving the cluster") {
-		r.t.Errorf("refdesk leave says %q", said)
+	if said := r.mustRun("leave", "--dir", r.DataDir(i)); !strings.Contains(said, id+" is leaving the cluster") {
+		r.T.Errorf("refdesk leave says %q", said)
 	}
-	if err := r.own[id].Wait(); err != nil {
-		r.t.Errorf("%s ended with %v", id, err)
+	if err := r.Own[id].Wait(); err != nil {
+		r.T.Errorf("%s ended with %v", id, err)
 	}
-	delete(r.own, id)
+	delete(r.Own, id)
 	r.forget(i)
 }
 
 // removeDead kills node i and takes it out.
 func (r *runningDemo) removeDead(i int) {
-	r.t.Helper()
+	r.T.Helper()
 	id := r.Nodes[i].ID
-	r.kill(i)
-	r.mustRun("leave", "--dir", r.data(0), "--node", id)
+	r.Kill(i)
+	r.mustRun("leave", "--dir", r.DataDir(0), "--node", id)
 	r.forget(i)
 }
 
@@ -138,9 +100,9 @@ func (r *runningDemo) forget(i int) { r.Nodes = slices.Delete(slices.Clone(r.Nod
 
 // voters objects as long as node i doesn't name these as the ones that vote and are up.
 func (r *runningDemo) voters(i int, want ...string) {
-	r.t.Helper()
-	r.until(fmt.Sprint("the voters are ", want), func() error {
-		s := r.status(i)
+	r.T.Helper()
+	r.Until(fmt.Sprint("the voters are ", want), func() error {
+		s := r.Status(i)
 		var got []string
 		for _, n := range s.Nodes {
 			if n.Voter && n.Up {
@@ -166,12 +128,12 @@ func TestMembershipOneThreeOne(t *testing.T) {
 	r.join("n2")
 	r.voters(2, "n0", "n1", "n2")
 	l.waitForAcks(r, chats)
-	late := newPatron([]string{r.Nodes[1].HTTP, r.Nodes[2].HTTP}, 0)
-	if err := late.open(t.Context(), "reference", "Is this one desk?"); err != nil {
+	late := demotest.NewPatron([]string{r.Nodes[1].HTTP, r.Nodes[2].HTTP}, 0)
+	if err := late.Open(t.Context(), "reference", "Is this one desk?"); err != nil {
 		t.Fatal(err)
 	}
 	l.patrons = append(l.patrons, late)
-	r.until("patrons' pages know all nodes", func() error {
+	r.Until("patrons' pages know all nodes", func() error {
 		page := get(t, r.Nodes[0].HTTP+"/chat/reference")
 		for _, n := range r.Nodes[1:] {
 			if !strings.Contains(page, n.HTTP) {
@@ -180,8 +142,8 @@ func TestMembershipOneThreeOne(t *testing.T) {
 		}
 		return nil
 	})
-	r.until("n1 has had a ping from every node", func() error {
-		for _, n := range r.status(1).Nodes {
+	r.Until("n1 has had a ping from every node", func() error {
+		for _, n := range r.Status(1).Nodes {
 			if n.Level == 0 || n.DiskFree == 0 {
 				return fmt.Errorf("got %+v, want a level and free disk space", n)
 			}
@@ -197,10 +159,10 @@ func TestMembershipOneThreeOne(t *testing.T) {
 	r.voters(0, "n0")
 	l.waitForAcks(r, chats)
 	l.verify(r)
-	if code, _, errs := refdesk(t, gone.Start[1:]...); code != 1 || !strings.Contains(errs, "was removed from the cluster") {
+	if code, _, errs := demotest.Run(t, gone.Start[1:]...); code != 1 || !strings.Contains(errs, "was removed from the cluster") {
 		t.Errorf("a node that was removed starts again: exit %d, %s", code, errs)
 	}
-	if code, _, errs := refdesk(t, "leave", "--dir", r.data(0)); code != 1 || !strings.Contains(errs, "last voter") {
+	if code, _, errs := demotest.Run(t, "leave", "--dir", r.DataDir(0)); code != 1 || !strings.Contains(errs, "last voter") {
 		t.Errorf("the last one may leave: exit %d, %s", code, errs)
 	}
 }
@@ -222,10 +184,10 @@ func TestMembershipOneThreeFiveThree(t *testing.T) {
 	}
 	r.voters(4, "n0", "n1", "n2", "n3", "n4")
 	for i := 1; i < 5; i++ {
-		r.kill(i)
+		r.Kill(i)
 		l.waitForAcks(r, chats*afterwards/2)
 		r.serve(i)
-		r.waitReady(i)
+		r.WaitReady(i)
 	}
 	r.voters(0, "n0", "n1", "n2", "n3", "n4")
 	r.leave(1)
@@ -234,10 +196,10 @@ func TestMembershipOneThreeFiveThree(t *testing.T) {
 	r.voters(2, "n0", "n3", "n4")
 	l.waitForAcks(r, chats*afterwards/2)
 	killed := time.Now()
-	r.kill(1)
+	r.Kill(1)
 	t.Logf("next line %s after a kill among the three", l.firstAfter(r, killed))
 	r.serve(1)
-	r.waitReady(1)
+	r.WaitReady(1)
 	l.waitForAcks(r, chats*afterwards/2)
 	l.verify(r)
 }

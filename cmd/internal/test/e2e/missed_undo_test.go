@@ -13,7 +13,7 @@ func TestBrowserMissedChatIsRestoredAndHandedOver(t *testing.T) {
 	testenv.Integration(t)
 	r := start(t, 1)
 	w := &replyWalk{browser: startBrowser(t, r.Staff)}
-	w.signIn(r.operator(t, "ana"))
+	w.signIn(r.Operator(t, "ana"))
 	w.wait("the board is live", `$("lists").dataset.live`)
 	w.click(`$("start")`)
 	w.wait("Ana is online", `$("duty").textContent === "You are online."`)

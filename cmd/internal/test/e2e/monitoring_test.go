@@ -19,6 +19,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // monitoringDir contains the rules and the dashboard for an administrator's Prometheus and Grafana.
@@ -26,15 +27,15 @@ const monitoringDir = "docs/monitoring"
 
 // probe gets a page of node i and returns its status and text.
 func (r *runningDemo) probe(i int, path string) (int, string) {
-	r.t.Helper()
+	r.T.Helper()
 	res, err := http.Get(r.Nodes[i].HTTP + path)
 	if err != nil {
-		r.t.Fatal(err)
+		r.T.Fatal(err)
 	}
 	defer res.Body.Close()
 	text, err := io.ReadAll(res.Body)
 	if err != nil {
-		r.t.Fatal(err)
+		r.T.Fatal(err)
 	}
 	return res.StatusCode, string(text)
 }
@@ -42,7 +43,7 @@ func (r *runningDemo) probe(i int, path string) (int, string) {
 // logged objects while the log of node i has a text any other number of times than once.
 func (r *runningDemo) logged(i int, text string) func() error {
 	return func() error {
-		log, err := os.ReadFile(filepath.Join(filepath.Dir(r.data(i)), "node.log"))
+		log, err := os.ReadFile(filepath.Join(filepath.Dir(r.DataDir(i)), "node.log"))
 		if n := strings.Count(string(log), text); err == nil && n != 1 {
 			err = fmt.Errorf("%q stands in the log %d times", text, n)
 		}
@@ -58,9 +59,9 @@ func TestMonitoring(t *testing.T) {
 	backups := t.TempDir()
 	hook, told := alertHook(t)
 	r := start(t, 3, "--set", "backup.dir="+backups, "--set", "alarm.targets=webhook "+hook)
-	var s deskStatus
-	r.until("the first backup is made", func() error {
-		if s = r.status(0); s.Backup.Place == "" {
+	var s demotest.Status
+	r.Until("the first backup is made", func() error {
+		if s = r.Status(0); s.Backup.Place == "" {
 			return fmt.Errorf("it stands so: %+v", s.Backup)
 		}
 		return nil
@@ -69,7 +70,7 @@ func TestMonitoring(t *testing.T) {
 	if err != nil || !slices.Equal(made, []string{s.Backup.Place}) || s.Backup.Node == s.Leader || s.Backup.Trouble != "" {
 		t.Errorf("%s leads, there are %q, and the status says %+v", s.Leader, made, s.Backup)
 	}
-	if code, out, errs := refdesk(t, "status", "--dir", r.data(0)); code != 0 || !strings.Contains(out, "3 of 3 voters are up") || !strings.Contains(out, "The last backup is from") {
+	if code, out, errs := demotest.Run(t, "status", "--dir", r.DataDir(0)); code != 0 || !strings.Contains(out, "3 of 3 voters are up") || !strings.Contains(out, "The last backup is from") {
 		t.Errorf("the desk is well: exit %d, %s%s", code, out, errs)
 	}
 	r.probe(0, "/widget.js") // so that there is a request to count
@@ -85,30 +86,30 @@ func TestMonitoring(t *testing.T) {
 		}
 	}
 
-	r.kill(1)
-	r.kill(2)
+	r.Kill(1)
+	r.Kill(2)
 	const lost = "o majority: 2 of 3 nodes don't answer: "
-	r.until("the node says that it isn't ready", func() error {
+	r.Until("the node says that it isn't ready", func() error {
 		if status, text := r.probe(0, "/readyz"); status != http.StatusServiceUnavailable || !strings.Contains(text, "not ready: n"+lost) {
 			return fmt.Errorf("%d %s", status, text)
 		}
 		return nil
 	})
-	code, out, errs := refdesk(t, "status", "--dir", r.data(0))
+	code, out, errs := demotest.Run(t, "status", "--dir", r.DataDir(0))
 	if code != 1 || !strings.Contains(out, "N"+lost) || strings.Count(out, "votes") != 3 || !strings.Contains(errs, "needs attention") {
 		t.Errorf("refdesk status: exit %d, %s%s", code, out, errs)
 	}
-	if s := r.status(0); s.Quorum || len(s.Problems) != 1 || len(s.Nodes) != 3 {
+	if s := r.Status(0); s.Quorum || len(s.Problems) != 1 || len(s.Nodes) != 3 {
 		t.Errorf("refdesk status --json: %+v", s)
 	}
 	if _, metrics := r.probe(0, "/metrics"); !strings.Contains(metrics, "refdesk_quorum 0\n") || !strings.Contains(metrics, `refdesk_node_up{node="n2"} 0`) {
 		t.Error("/metrics says that there is a majority")
 	}
-	r.until("the log says that the majority is lost", r.logged(0, "quorum lost"))
-	r.until("the alert is raised", told("nodes: N"+lost))
-	r.restart(1)
-	r.until("the log says that it is back", r.logged(0, "quorum restored"))
-	r.until("the alert is cleared", told("nodes: The desk has a majority again"))
+	r.Until("the log says that the majority is lost", r.logged(0, "quorum lost"))
+	r.Until("the alert is raised", told("nodes: N"+lost))
+	r.Restart(1)
+	r.Until("the log says that it is back", r.logged(0, "quorum restored"))
+	r.Until("the alert is cleared", told("nodes: The desk has a majority again"))
 	if err := r.logged(0, "quorum lost")(); err != nil {
 		t.Error(err)
 	}

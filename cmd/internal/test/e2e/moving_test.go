@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // formerLibrary is what a library kept in LibAnswers: made up, in the shape of its exports.
@@ -127,16 +128,16 @@ func TestMigration(t *testing.T) {
 	former := newFormerLibrary(t, faqs, chats, tickets)
 	r := start(t, 1)
 	n := r.Nodes[0]
-	newWriter(t, r.desk, "ana", "1", 0).signIn(t)
-	r.until("the department is online", func() error { return checkOnline(http.DefaultClient, n.HTTP) })
-	p := newPatron([]string{n.HTTP}, 0)
-	if err := p.open(t.Context(), "reference", "Is anybody there?"); err != nil {
+	newWriter(t, r.Desk, "ana", "1", 0).signIn(t)
+	r.Until("the department is online", func() error { return demotest.CheckOnline(http.DefaultClient, n.HTTP) })
+	p := demotest.NewPatron([]string{n.HTTP}, 0)
+	if err := p.Open(t.Context(), "reference", "Is anybody there?"); err != nil {
 		t.Fatal(err)
 	}
 	page := func(path string) string { return nodeURL(n, "staff.localhost", path) }
 	lena := newWebClient(t)
-	lena.signIn(n, r.operator(t, "lena"))
-	r.until("the desk knows imports", func() error {
+	lena.signIn(n, r.Operator(t, "lena"))
+	r.Until("the desk knows imports", func() error {
 		if at, answer := lena.send(page("/import/faqs"), "faqs.csv", former.faqs, "do", "try"); at == "" {
 			return fmt.Errorf("no file is kept yet: %.300s", answer)
 		}
@@ -164,14 +165,14 @@ func TestMigration(t *testing.T) {
 			slowest.Milliseconds(), peakMemory(t, n.PID), before)
 		found := regexp.MustCompile(`<mark>` + x.word + fmt.Sprint(x.count-1))
 		search := page("/search?q=" + x.word + fmt.Sprint(x.count-1))
-		r.until("the search finds the last of "+x.name, func() error {
+		r.Until("the search finds the last of "+x.name, func() error {
 			if answer := lena.get(search); !found.Match(answer) {
 				return fmt.Errorf("%.3000s", answer)
 			}
 			return nil
 		})
 		lena.send(page(at+"/undo"), "", nil)
-		r.until("the desk has taken "+x.name+" back", func() error {
+		r.Until("the desk has taken "+x.name+" back", func() error {
 			if answer := string(lena.get(page("/import/chats"))); strings.Contains(answer, x.name) {
 				return fmt.Errorf("%.3000s", answer)
 			}
@@ -184,11 +185,11 @@ func TestMigration(t *testing.T) {
 }
 
 // chatMeanwhile has a patron write until something is done, and returns how long a message took at most.
-func chatMeanwhile(t *testing.T, r *runningDemo, p *patron, done func() bool) (slowest time.Duration) {
+func chatMeanwhile(t *testing.T, r *runningDemo, p *demotest.Patron, done func() bool) (slowest time.Duration) {
 	t.Helper()
-	r.until("the import is done", func() error {
+	r.Until("the import is done", func() error {
 		began := time.Now()
-		if err := p.post(t.Context(), "Hello?"); err != nil {
+		if err := p.Post(t.Context(), "Hello?"); err != nil {
 			t.Fatalf("a patron, meanwhile: %v", err)
 		}
 		if slowest = max(slowest, time.Since(began)); !done() {

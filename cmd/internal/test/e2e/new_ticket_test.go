@@ -19,7 +19,7 @@ func TestNewTicketReplyThroughPostfix(t *testing.T) {
 	t.Parallel()
 	m := startMailed(t)
 	staff := startBrowser(t, m.Staff)
-	staff.signIn(m.operator(t, "ana"))
+	staff.signIn(m.Operator(t, "ana"))
 
 	staff.Do(chromedp.Navigate(m.Staff + "/devices"))
 	staff.setValue("#public_name", "Ana L.")

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // firstSteps are the addresses and the account in the steps that the demo prints, in their order.
@@ -22,9 +23,9 @@ func TestNewcomer(t *testing.T) {
 	testenv.Integration(t)
 	t.Parallel()
 	base := testenv.Ports(t, 5)
-	cmd := testenv.Command(binary(t), "demo", "--dir", filepath.Join(t.TempDir(), "desk"), "--http", addressAt(base), "--https", addressAt(base+1),
+	cmd := testenv.Command(demotest.Binary(t), "demo", "--dir", filepath.Join(t.TempDir(), "desk"), "--http", addressAt(base), "--https", addressAt(base+1),
 		"--xmpp", addressAt(base+2), "--xmpps", addressAt(base+3), "--smtp", addressAt(base+4))
-	var said lockedFile
+	var said demotest.Log
 	cmd.Stdout, cmd.Stderr = &said, &said
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
@@ -34,19 +35,19 @@ func TestNewcomer(t *testing.T) {
 		_ = cmd.Wait()
 	})
 	if err := poll(func() error {
-		if strings.Contains(said.tail(), "stops the desk") {
+		if strings.Contains(said.Tail(), "stops the desk") {
 			return nil
 		}
 		return errors.New("not ready yet")
 	}); err != nil {
-		t.Fatalf("%v; it says\n%s", err, said.tail())
+		t.Fatalf("%v; it says\n%s", err, said.Tail())
 	}
-	steps := firstSteps.FindStringSubmatch(said.tail())
+	steps := firstSteps.FindStringSubmatch(said.Tail())
 	if steps == nil {
-		t.Fatalf("the steps are others than this test does:\n%s", said.tail())
+		t.Fatalf("the steps are others than this test does:\n%s", said.Tail())
 	}
 	staff := startBrowser(t, steps[1])
-	staff.signIn(operator{JID: steps[2], WebPassword: steps[3]})
+	staff.signIn(demotest.Operator{JID: steps[2], WebPassword: steps[3]})
 	staff.press("Start shift")
 	patron := startBrowser(t, steps[4])
 	patron.openWidget()

@@ -10,6 +10,7 @@ import (
 
 	"refdesk/cluster/lib/testenv"
 	"refdesk/cmd/internal/test/compat"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // socketCLI runs a refdesk binary against the first node of a demo, which may be of another release.
@@ -47,7 +48,7 @@ func (c socketCLI) assertStatusAndBackup(r *runningDemo) {
 
 	saved := filepath.Join(c.t.TempDir(), "saved")
 	c.assertSucceeds("", "backup", saved)
-	for _, program := range []string{r.program, binary(c.t)} {
+	for _, program := range []string{r.Program, demotest.Binary(c.t)} {
 		verify := testenv.Command(program, "verify", saved, "--key", filepath.Join(c.dir, "desk.key"))
 		if out, err := verify.CombinedOutput(); err != nil {
 			c.t.Errorf("%s verify: %v, %s", program, err, out)
@@ -63,8 +64,8 @@ func TestOlderCLI(t *testing.T) {
 func runOlderCLI(t *testing.T, release compat.Release) {
 	program := releaseBinary(t, release)
 	r := start(t, 1)
-	older := socketCLI{t, program, r.data(0)}
-	current := socketCLI{t, r.program, r.data(0)}
+	older := socketCLI{t, program, r.DataDir(0)}
+	current := socketCLI{t, r.Program, r.DataDir(0)}
 	older.assertStatusAndBackup(r)
 
 	const refusal = "this refdesk program is older than the node"
@@ -88,7 +89,7 @@ func TestOlderNode(t *testing.T) {
 // callOlderNode expects a refusal of each command that has gained an argument since the release.
 func callOlderNode(t *testing.T, release compat.Release) {
 	r := startProgram(t, releaseBinary(t, release), 1)
-	current := socketCLI{t, binary(t), r.data(0)}
+	current := socketCLI{t, demotest.Binary(t), r.DataDir(0)}
 	current.assertStatusAndBackup(r)
 
 	table := filepath.Join(t.TempDir(), "replies.csv")

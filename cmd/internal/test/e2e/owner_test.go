@@ -16,6 +16,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // serviceUser is nobody's number on the machines that run this.
@@ -36,7 +37,7 @@ func TestServiceDirectory(t *testing.T) {
 	}
 	t.Cleanup(func() { _ = os.RemoveAll(lib) })
 	program := filepath.Join(lib, "refdesk")
-	if out, err := testenv.Command("sh", "-c", `chmod 755 "$0" && install -m 755 "$1" "$2"`, lib, binary(t), program).CombinedOutput(); err != nil {
+	if out, err := testenv.Command("sh", "-c", `chmod 755 "$0" && install -m 755 "$1" "$2"`, lib, demotest.Binary(t), program).CombinedOutput(); err != nil {
 		t.Fatalf("installing the binary: %v\n%s", err, out)
 	}
 	base := testenv.Ports(t, 5)

@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // newDebian creates a minimal Debian root file system with extra packages.
@@ -44,7 +45,7 @@ func boot(t *testing.T, debian string) system {
 	}
 	container := testenv.Command("systemd-nspawn", "--quiet", "--register=no", "--keep-unit", "--private-network", "--boot", "--directory", s.root)
 	container.Env = append(os.Environ(), "SYSTEMD_NSPAWN_UNIFIED_HIERARCHY=1") // the machine around it may still have the older kind of groups
-	var console lockedFile
+	var console demotest.Log
 	container.Stdout, container.Stderr = &console, &console
 	if err := container.Start(); err != nil {
 		t.Fatal(err)
@@ -66,7 +67,7 @@ func boot(t *testing.T, debian string) system {
 		}
 		return nil
 	}); err != nil {
-		t.Fatalf("boot a Debian: %v; it says\n%s", err, console.tail())
+		t.Fatalf("boot a Debian: %v; it says\n%s", err, console.Tail())
 	}
 	return s
 }

@@ -18,6 +18,7 @@ import (
 
 	"refdesk/cluster/lib/testenv"
 	"refdesk/cmd/internal/test/compat"
+	"refdesk/cmd/internal/test/demotest"
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
@@ -104,7 +105,7 @@ func (s system) assertOutput(want string, words ...string) string {
 // serve runs a node until the test ends, and then requires a clean exit.
 func (s system) serve(node *exec.Cmd, web string) {
 	s.t.Helper()
-	var log lockedFile
+	var log demotest.Log
 	node.Stdout, node.Stderr = &log, &log
 	if err := node.Start(); err != nil {
 		s.t.Fatal(err)
@@ -112,11 +113,11 @@ func (s system) serve(node *exec.Cmd, web string) {
 	s.t.Cleanup(func() {
 		_ = node.Process.Signal(syscall.SIGTERM)
 		if err := node.Wait(); err != nil {
-			s.t.Errorf("the node ends with %v; it said\n%s", err, log.tail())
+			s.t.Errorf("the node ends with %v; it said\n%s", err, log.Tail())
 		}
 	})
 	if err := readyAt(web); err != nil {
-		s.t.Fatalf("it doesn't serve: %v; it said\n%s", err, log.tail())
+		s.t.Fatalf("it doesn't serve: %v; it said\n%s", err, log.Tail())
 	}
 }
 
@@ -190,11 +191,11 @@ func (s system) service(name string) *exec.Cmd {
 // assertChatWorks opens a chat as a patron and answers it over XMPP.
 func (s system) assertChatWorks(http, xmpp string) {
 	s.t.Helper()
-	s.answersAt(newPatron([]string{"http://" + http}, 0), "localhost", xmpp, filepath.Join(s.root, "var/lib/refdesk/ca.pem"))
+	s.answersAt(demotest.NewPatron([]string{"http://" + http}, 0), "localhost", xmpp, filepath.Join(s.root, "var/lib/refdesk/ca.pem"))
 }
 
 // answersAt does so at a desk with any domain, whose certificate ca has signed.
-func (s system) answersAt(patron *patron, domain, xmpp, ca string) {
+func (s system) answersAt(patron *demotest.Patron, domain, xmpp, ca string) {
 	s.t.Helper()
 	s.assertOutput("reference", "refdesk", "dept", "add", "reference", "--name", "Reference Desk", "--hours", "always")
 	said := s.assertOutput("is added", "refdesk", "staff", "add", "ana", "--departments", "reference")
@@ -204,18 +205,18 @@ func (s system) answersAt(patron *patron, domain, xmpp, ca string) {
 	}
 	ana := xmpptest.StartSlixmpp(s.t, xmpptest.Login{JID: "ana@" + domain, Password: password[1], Addr: xmpp, CA: ca})
 	if err := poll(func() error { // the department opens a moment after somebody is there
-		return patron.open(s.t.Context(), "reference", "Where is the map room?")
+		return patron.Open(s.t.Context(), "reference", "Where is the map room?")
 	}); err != nil {
 		s.t.Fatal(err)
 	}
 	ana.WaitMessage("desk@chat."+domain, "Where is the map room?") // an earlier release may be ringing
-	number := patron.chat
+	number := patron.Chat
 	ana.Say("desk@chat."+domain, number)
 	chat := "c" + number + "@chat." + domain
 	ana.WaitMessage(chat, "Where is the map room?")
 	ana.Say(chat, "On the second floor.")
 	if err := poll(func() error {
-		events, err := patron.history(s.t.Context(), patron.nodes[0])
+		events, err := patron.History(s.t.Context(), patron.Nodes[0])
 		for _, e := range events {
 			if e.Text == "On the second floor." {
 				return nil

@@ -43,7 +43,7 @@ func upgradeNodesWithPackage(t *testing.T, release compat.Release, file string) 
 	l := startLoad(t, r)
 	l.waitForAcks(r, chats)
 	saved := filepath.Join(t.TempDir(), "saved")
-	if out, err := testenv.Command(program, "backup", saved, "--dir", r.data(0)).CombinedOutput(); err != nil {
+	if out, err := testenv.Command(program, "backup", saved, "--dir", r.DataDir(0)).CombinedOutput(); err != nil {
 		t.Fatalf("backup: %v, %s", err, out)
 	}
 	if out, err := testenv.Command("dpkg-deb", "--extract", file, root).CombinedOutput(); err != nil {
@@ -55,25 +55,25 @@ func upgradeNodesWithPackage(t *testing.T, release compat.Release, file string) 
 		if err := syscall.Kill(n.PID, syscall.SIGTERM); err != nil {
 			t.Fatal(err)
 		}
-		r.until(n.ID+" has ended", func() error {
+		r.Until(n.ID+" has ended", func() error {
 			if now, err := os.Readlink(fmt.Sprintf("/proc/%d/exe", n.PID)); err == nil {
 				return fmt.Errorf("it still runs %s", now)
 			}
 			return nil
 		})
 
-		r.startNode(i)
+		r.StartNode(i)
 		if rolling {
-			r.waitReady(i)
+			r.WaitReady(i)
 			l.waitForAcks(r, chats)
 		}
 	}
 	for i := range r.Nodes {
-		r.waitReady(i)
+		r.WaitReady(i)
 	}
 	l.waitForAcks(r, chats)
-	r.until("all nodes have the new program's level", func() error {
-		for _, n := range r.status(0).Nodes {
+	r.Until("all nodes have the new program's level", func() error {
+		for _, n := range r.Status(0).Nodes {
 			if n.Level != domain.Level {
 				return fmt.Errorf("%s has level %d", n.ID, n.Level)
 			}
@@ -81,7 +81,7 @@ func upgradeNodesWithPackage(t *testing.T, release compat.Release, file string) 
 		return nil
 	})
 	l.verify(r)
-	if out, err := testenv.Command(program, "verify", saved, "--key", filepath.Join(r.data(0), "desk.key")).CombinedOutput(); err != nil || !strings.Contains(string(out), "no objections") {
+	if out, err := testenv.Command(program, "verify", saved, "--key", filepath.Join(r.DataDir(0), "desk.key")).CombinedOutput(); err != nil || !strings.Contains(string(out), "no objections") {
 		t.Errorf("the backup from before: %v, %s", err, out)
 	}
 }

@@ -15,6 +15,8 @@ import (
 	"testing"
 
 	"github.com/chromedp/chromedp"
+
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // TestPictures takes the manual's screenshots from the demo and saves them in REFDESK_PICTURES.
@@ -28,7 +30,7 @@ func TestPictures(t *testing.T) {
 
 	staff := startBrowser(t, r.Staff)
 	staff.Do(chromedp.EmulateViewport(1280, 800))
-	staff.signIn(r.operator(t, "ana"))
+	staff.signIn(r.Operator(t, "ana"))
 
 	staff.capturePage(dir, "tickets", r.Staff+"/tickets", "Survey map of 1921")
 	staff.capturePage(dir, "record", r.Staff+"/record", "Recently recorded")
@@ -97,7 +99,7 @@ func captureLeadPages(t *testing.T, r *runningDemo, dir string) {
 	t.Helper()
 	lead := startBrowser(t, r.Staff)
 	lead.Do(chromedp.EmulateViewport(1280, 800))
-	lead.signIn(r.operator(t, "lena"))
+	lead.signIn(r.Operator(t, "lena"))
 
 	// The calendar scrolls to the current time, which may hide the names of the morning shifts.
 	lead.Do(chromedp.Navigate(r.Staff + "/rota/reference"))
@@ -124,11 +126,11 @@ func (b *browser) capturePage(dir, name, url, text string) {
 }
 
 // ask opens a chat as a patron on the API.
-func (r *runningDemo) ask(name, email, question string) *patron {
-	r.t.Helper()
-	p := newPatron([]string{r.HTTP}, 0)
-	if err := p.openAs(context.Background(), "reference", question, map[string]string{"name": name, "email": email}); err != nil {
-		r.t.Fatal(err)
+func (r *runningDemo) ask(name, email, question string) *demotest.Patron {
+	r.T.Helper()
+	p := demotest.NewPatron([]string{r.HTTP}, 0)
+	if err := p.OpenAs(context.Background(), "reference", question, map[string]string{"name": name, "email": email}); err != nil {
+		r.T.Fatal(err)
 	}
 	return p
 }

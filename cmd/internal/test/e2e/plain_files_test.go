@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 func writePlainFile(t *testing.T, content string) string {
@@ -27,7 +28,7 @@ func TestPlainFilesAreImportedAndFound(t *testing.T) {
 	t.Parallel()
 	r := start(t, 1)
 	lena := newWebClient(t)
-	lena.signIn(r.Nodes[0], r.operator(t, "lena"))
+	lena.signIn(r.Nodes[0], r.Operator(t, "lena"))
 	day := func(offset int) string { return time.Now().AddDate(0, 0, offset).Format(time.DateOnly) }
 
 	chat := fmt.Sprintf("Chat ID,Time,From,Message\n"+
@@ -38,20 +39,20 @@ func TestPlainFilesAreImportedAndFound(t *testing.T) {
 	waitForStaffPage(r, lena, "/search?q=kanopy", "<mark>kanopy</mark>", "Welcome to the library chat!", "It is £5 or £10.")
 
 	enquiry := writePlainFile(t, "Date,Subject,Enquiry\n"+day(-3)+",Map,Do you hold the tithe map?\n")
-	if code, _, errs := refdesk(t, "chats", "import", enquiry, "--strict", "--dir", r.data(0)); code == 0 || !strings.Contains(errs, `--map "Enquiry=message"`) {
+	if code, _, errs := demotest.Run(t, "chats", "import", enquiry, "--strict", "--dir", r.DataDir(0)); code == 0 || !strings.Contains(errs, `--map "Enquiry=message"`) {
 		t.Errorf("got exit %d and %q, want a refusal with the flag to add", code, errs)
 	}
 	runOnFirstNode(t, r, "chats", "import", enquiry, "--map", "Enquiry=message", "--answer", "unanswered=closed")
 
 	answered := writePlainFile(t, "Date,Question,Answer,Outcome\n"+day(-3)+",Any globes?,Two.,She will visit\n")
-	code, _, advice := refdesk(t, "chats", "import", answered, "--dir", r.data(0))
+	code, _, advice := demotest.Run(t, "chats", "import", answered, "--dir", r.DataDir(0))
 	for _, want := range []string{`repeat it with --map "Outcome=FIELD"`, "repeat it with --kind chats"} {
 		if code != 0 || !strings.Contains(advice, want) {
 			t.Errorf("got exit %d and %q, want 0 and %q", code, advice, want)
 		}
 	}
 
-	if code, _, advice := refdesk(t, "chats", "import", answered, "--dir", r.data(0)); code != 0 || strings.Contains(advice, "--kind") {
+	if code, _, advice := demotest.Run(t, "chats", "import", answered, "--dir", r.DataDir(0)); code != 0 || strings.Contains(advice, "--kind") {
 		t.Errorf("repeated file: got exit %d and %q, want 0 and no advice on --kind", code, advice)
 	}
 
@@ -73,7 +74,7 @@ func TestOversizedImportIsRefusedBeforeUpload(t *testing.T) {
 	}
 
 	// No node runs in this directory.
-	if code, _, errs := refdesk(t, "chats", "import", name, "--dir", t.TempDir()); code != 1 || !strings.Contains(errs, "larger than 128 MiB") {
+	if code, _, errs := demotest.Run(t, "chats", "import", name, "--dir", t.TempDir()); code != 1 || !strings.Contains(errs, "larger than 128 MiB") {
 		t.Errorf("got exit %d and %q, want 1 and the limit", code, errs)
 	}
 }

@@ -11,6 +11,7 @@ import (
 
 	"refdesk/bridge/mailtest"
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // The nginx and Apache examples serve certbot's challenges on port 80, and nothing else from its
@@ -19,7 +20,7 @@ func TestProxiesServeACMEChallenges(t *testing.T) {
 	testenv.Integration(t)
 	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "desk")
-	if code, _, errs := refdesk(t, "init", dir, "--url", "https://desk.example"); code != 0 {
+	if code, _, errs := demotest.Run(t, "init", dir, "--url", "https://desk.example"); code != 0 {
 		t.Fatal(errs)
 	}
 

@@ -17,6 +17,7 @@ import (
 
 	"refdesk/bridge/mailtest"
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 const (
@@ -34,7 +35,7 @@ func TestProxiesLogNoPatronData(t *testing.T) {
 	}
 
 	dir := filepath.Join(t.TempDir(), "desk")
-	if code, _, errs := refdesk(t, "init", dir, "--url", "https://desk.example"); code != 0 {
+	if code, _, errs := demotest.Run(t, "init", dir, "--url", "https://desk.example"); code != 0 {
 		t.Fatal(errs)
 	}
 

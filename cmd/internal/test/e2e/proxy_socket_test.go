@@ -36,7 +36,7 @@ func TestBrowserNamesBlockedWebSocket(t *testing.T) {
 	t.Cleanup(front.Close)
 
 	staff := startBrowser(t, strings.Replace(front.URL, "127.0.0.1", "staff.localhost", 1))
-	staff.signIn(r.operator(t, "ana"))
+	staff.signIn(r.Operator(t, "ana"))
 
 	// Becoming visible ends the pause before the next attempt.
 	const retry = `document.dispatchEvent(new Event("visibilitychange")) && `

@@ -27,6 +27,7 @@ import (
 
 	"refdesk/bridge/mailtest"
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
@@ -141,7 +142,7 @@ func runServer(t *testing.T, folder, program string, args ...string) (stop func(
 	t.Helper()
 	cmd := testenv.Command(program, args...)
 	cmd.Env = append(os.Environ(), "HOME="+folder, "XDG_DATA_HOME="+folder, "XDG_CONFIG_HOME="+folder)
-	var log lockedFile
+	var log demotest.Log
 	cmd.Stdout, cmd.Stderr = &log, &log
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
@@ -159,12 +160,12 @@ func runServer(t *testing.T, folder, program string, args ...string) (stop func(
 			}
 			_, _ = log.Write(text)
 		}
-		return string(log.b)
+		return string(log.B)
 	})
 	t.Cleanup(func() {
 		stop()
 		if t.Failed() {
-			t.Logf("%s said:\n%s", program, log.tail())
+			t.Logf("%s said:\n%s", program, log.Tail())
 		}
 	})
 	return stop
@@ -180,15 +181,15 @@ func TestBehindAProxy(t *testing.T) {
 	file := filepath.Join(dir, "refdesk.toml")
 	call := func(args ...string) string {
 		t.Helper()
-		code, out, errs := refdesk(t, args...)
+		code, out, errs := demotest.Run(t, args...)
 		if code != 0 {
 			t.Fatalf("%q: exit %d, %s", args, code, errs)
 		}
 		return out
 	}
 	call("init", dir, "--http", addressAt(base), "--xmpp", addressAt(base+1), "--url", "https://desk.example", "--set", "http.trusted_proxies=[]")
-	node := testenv.Command(binary(t), "serve", "-c", file)
-	var log lockedFile
+	node := testenv.Command(demotest.Binary(t), "serve", "-c", file)
+	var log demotest.Log
 	node.Stdout, node.Stderr = &log, &log
 	if err := node.Start(); err != nil {
 		t.Fatal(err)
@@ -196,7 +197,7 @@ func TestBehindAProxy(t *testing.T) {
 	t.Cleanup(func() {
 		_ = node.Process.Signal(syscall.SIGTERM)
 		if err := node.Wait(); err != nil || t.Failed() {
-			t.Errorf("the node ends with %v; it said\n%s", err, log.tail())
+			t.Errorf("the node ends with %v; it said\n%s", err, log.Tail())
 		}
 	})
 	if err := readyAt(addressAt(base)); err != nil {
@@ -295,16 +296,16 @@ func (s *webClient) assertOversizedImportExplained() {
 func (s *webClient) chats(question string) {
 	s.t.Helper()
 	ctx := s.t.Context()
-	p := newPatron([]string{"https://desk.example"}, 0)
-	p.client = s.client
-	if err := p.open(ctx, "reference", question); err != nil {
+	p := demotest.NewPatron([]string{"https://desk.example"}, 0)
+	p.Client = s.client
+	if err := p.Open(ctx, "reference", question); err != nil {
 		s.t.Fatal(err)
 	}
-	chat := p.nodes[0] + "/api/v1/chats/" + p.chat
+	chat := p.Nodes[0] + "/api/v1/chats/" + p.Chat
 
 	thesis := append([]byte("%PDF-1.7\n"), make([]byte, 10<<20-9)...)
 	rand.Read(thesis[9:])
-	_, sent := s.upload(&runningDemo{t: s.t}, chat+"/files", p.opening["token"], "f1", "thesis.pdf", thesis)
+	_, sent := s.upload(&runningDemo{&demotest.Demo{T: s.t}}, chat+"/files", p.Opening["token"], "f1", "thesis.pdf", thesis)
 	if !strings.HasPrefix(sent.File, "https://files.desk.example/") || !bytes.Equal(s.get(sent.File), thesis) {
 		s.t.Errorf("the file at %q is another one", sent.File)
 	}
@@ -314,7 +315,7 @@ func (s *webClient) chats(question string) {
 		s.t.Fatal(err)
 	}
 	r.Header.Set("Accept", "text/event-stream")
-	r.Header.Set("Authorization", "Bearer "+p.opening["token"])
+	r.Header.Set("Authorization", "Bearer "+p.Opening["token"])
 	stream, err := s.client.Do(r)
 	if err != nil {
 		s.t.Fatal(err)
@@ -331,19 +332,19 @@ func (s *webClient) chats(question string) {
 		s.t.Fatalf("the stream ends without %q: %v", part, lines.Err())
 	}
 	until(question)
-	if err := p.post(ctx, "Is anybody there?"); err != nil {
+	if err := p.Post(ctx, "Is anybody there?"); err != nil {
 		s.t.Fatal(err)
 	}
 	until("Is anybody there?")
 
 	socket, _, err := websocket.Dial(ctx, strings.Replace(chat, "https", "wss", 1)+"/socket", &websocket.DialOptions{
-		HTTPClient: s.client, Subprotocols: []string{"refdesk.v1"}, HTTPHeader: http.Header{"Origin": {p.nodes[0]}},
+		HTTPClient: s.client, Subprotocols: []string{"refdesk.v1"}, HTTPHeader: http.Header{"Origin": {p.Nodes[0]}},
 	})
 	if err != nil {
 		s.t.Fatal(err)
 	}
 	defer socket.CloseNow()
-	err = socket.Write(ctx, websocket.MessageText, fmt.Appendf(nil, `{"type":"auth","token":%q,"after":0,"epoch":0}`, p.opening["token"]))
+	err = socket.Write(ctx, websocket.MessageText, fmt.Appendf(nil, `{"type":"auth","token":%q,"after":0,"epoch":0}`, p.Opening["token"]))
 	if err != nil {
 		s.t.Fatal(err)
 	}

@@ -17,6 +17,7 @@ import (
 	"golang.org/x/net/dns/dnsmessage"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 	"refdesk/gateway/format/xmpp"
 	"refdesk/gateway/format/xmpp/element"
 )
@@ -40,7 +41,7 @@ func isolateNetwork(t *testing.T) string {
 	cmd := testenv.Command("unshare", "--net", "--mount", "sh", "-c",
 		`ip link set lo up && mount --bind "$0" /etc/resolv.conf && exec "$@"`,
 		resolver, os.Args[0], "-test.v", "-test.run=^"+t.Name()+"$")
-	cmd.Env = append(os.Environ(), variable+"="+binary(t), "GODEBUG=netdns=go")
+	cmd.Env = append(os.Environ(), variable+"="+demotest.Binary(t), "GODEBUG=netdns=go")
 	out, err := cmd.CombinedOutput()
 	t.Logf("in the namespace:\n%s", out)
 	if err != nil || !strings.Contains(string(out), "--- PASS: "+t.Name()) {
@@ -135,10 +136,10 @@ Component "strict.push.test"
   ssl = { certificate = %[2]q, key = %[2]q, cafile = %[2]q }
 `, t.TempDir(), pair, deskCert, pushStartTLSPort, pushDirectTLSPort, pushComponentPort))
 
-	log := &lockedFile{}
+	log := &demotest.Log{}
 	t.Cleanup(func() {
 		if t.Failed() {
-			t.Logf("Prosody:\n%s", log.tail())
+			t.Logf("Prosody:\n%s", log.Tail())
 		}
 	})
 	cmd := testenv.Command("prosody", "--config", config, "-F")

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 	"refdesk/gateway/format/xmpp"
 	"refdesk/gateway/xmpp/xmpptest"
 )
@@ -28,7 +29,7 @@ type pushRig struct {
 
 func newPushRig(t *testing.T, program string) *pushRig {
 	g := &pushRig{
-		rig:       &rig{t: t, program: program, client: &http.Client{Timeout: attempt}},
+		rig:       &rig{t: t, program: program, client: &http.Client{Timeout: demotest.AttemptTimeout}},
 		cert:      testenv.NewCertificate(t, "desk.test"),
 		passwords: map[string]string{},
 	}
@@ -143,8 +144,8 @@ func TestUnattendedPhoneClosesChat(t *testing.T) {
 	ana := g.signIn("ana")
 	ana.goOnline()
 	sleep(ana, "slow")
-	patron := newPatron([]string{"http://localhost:8080"}, 0)
-	if err := patron.open(t.Context(), "maps", "Where is the atlas?"); err != nil {
+	patron := demotest.NewPatron([]string{"http://localhost:8080"}, 0)
+	if err := patron.Open(t.Context(), "maps", "Where is the atlas?"); err != nil {
 		t.Fatal(err)
 	}
 	g.bidi.await(t, "slow")
@@ -160,7 +161,7 @@ func TestUnattendedPhoneClosesChat(t *testing.T) {
 	t.Log("chat closes at the deadline")
 	sleep(ana, "asleep")
 	testenv.Eventually(t, "the patron is told", func() bool {
-		events, _ := patron.history(t.Context(), "http://localhost:8080")
+		events, _ := patron.History(t.Context(), "http://localhost:8080")
 		return strings.Contains(fmt.Sprint(events), "closed for now")
 	})
 	g.awaitOutput("has no device", "push", "test", "ben")
@@ -210,8 +211,8 @@ func TestXMPPPushThroughProsody(t *testing.T) {
 	ana.goOnline()
 	ana.enable("bidi.push.test", "ring", "result")
 	_ = ana.Conn.Close()
-	patron := newPatron([]string{"http://localhost:8080"}, 0)
-	if err := patron.open(t.Context(), "maps", "Where is the atlas?"); err != nil {
+	patron := demotest.NewPatron([]string{"http://localhost:8080"}, 0)
+	if err := patron.Open(t.Context(), "maps", "Where is the atlas?"); err != nil {
 		t.Fatal(err)
 	}
 	iq := g.bidi.await(t, "ring")
@@ -239,7 +240,7 @@ func TestXMPPPushThroughProsody(t *testing.T) {
 
 	t.Log("a patron's message is pushed to a phone that left its connection open; status reports the refusal")
 	ben.enable("bidi.push.test", "blocked", "result")
-	if err := patron.post(t.Context(), "The big one."); err != nil {
+	if err := patron.Post(t.Context(), "The big one."); err != nil {
 		t.Fatal(err)
 	}
 	g.awaitOutput(`(?s)XMPP push notifications to.*ben.*forbidden`, "status")
@@ -271,7 +272,7 @@ func checkPushSetup(g *pushRig, phone pushPhone) {
 	phone.enable("unlisted.push.test", "x", "xmpp.push-domains")
 	g.awaitOutput(`"phone" of ana asked for the push service "unlisted.push.test"`, "status")
 	out, _ := testenv.Command(g.program, "status", "--json", "--dir", g.nodes[0].dir).Output()
-	var status deskStatus
+	var status demotest.Status
 	if err := json.Unmarshal(out, &status); err != nil || strings.Contains(strings.Join(status.Problems, " "), "push service") {
 		g.t.Errorf("got problems %q, %v, want none about the unlisted service", status.Problems, err)
 	}
@@ -290,7 +291,7 @@ func checkPushWithResumption(g *pushRig) pushPhone {
 	id := phone.Skip(xmpp.NSSM, "enabled").Attr("id")
 	_ = phone.Conn.Close()
 
-	if err := newPatron([]string{"http://localhost:8080"}, 0).open(g.t.Context(), "maps", "Is there a globe?"); err != nil {
+	if err := demotest.NewPatron([]string{"http://localhost:8080"}, 0).Open(g.t.Context(), "maps", "Is there a globe?"); err != nil {
 		g.t.Fatal(err)
 	}
 	g.bidi.await(g.t, "resume")

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 func (g *pushRig) restartAsTrial(t *testing.T) {
@@ -17,8 +18,8 @@ func (g *pushRig) restartAsTrial(t *testing.T) {
 
 // ringOnTrial opens a chat, checks the push test and the status, and stops the desk.
 func (g *pushRig) ringOnTrial(t *testing.T) {
-	patron := newPatron([]string{"http://localhost:8080"}, 0)
-	testenv.Eventually(t, "a chat rings", func() bool { return patron.open(t.Context(), "maps", "Where is the atlas?") == nil })
+	patron := demotest.NewPatron([]string{"http://localhost:8080"}, 0)
+	testenv.Eventually(t, "a chat rings", func() bool { return patron.Open(t.Context(), "maps", "Where is the atlas?") == nil })
 
 	for _, args := range [][]string{{"push", "test"}, {"push", "test", "ana"}} {
 		out, err := testenv.Command(g.program, append(args, "--dir", g.nodes[0].dir)...).CombinedOutput()

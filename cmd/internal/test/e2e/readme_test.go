@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
@@ -31,13 +32,13 @@ func TestREADMEExamples(t *testing.T) {
 	testenv.Integration(t)
 	t.Parallel()
 	r := start(t, 3)
-	_ = xmpptest.StartSlixmpp(t, r.login("ana", 0))
-	r.until("the department is online", func() error { return checkOnline(http.DefaultClient, r.HTTP) })
+	_ = xmpptest.StartSlixmpp(t, r.Login("ana", 0))
+	r.Until("the department is online", func() error { return demotest.CheckOnline(http.DefaultClient, r.HTTP) })
 
 	home := t.TempDir()
 	err := errors.Join(
 		os.Mkdir(filepath.Join(home, "bin"), 0o700),
-		os.Symlink(binary(t), filepath.Join(home, "bin/refdesk")),
+		os.Symlink(demotest.Binary(t), filepath.Join(home, "bin/refdesk")),
 		os.Symlink(r.Dir, filepath.Join(home, "refdesk-demo-3")),
 	)
 	if err != nil {
@@ -47,17 +48,17 @@ func TestREADMEExamples(t *testing.T) {
 	ports := strings.NewReplacer("http://localhost:8080", r.HTTP, "localhost:2525", r.SMTP)
 	runExamples(t, home, ports.Replace(readmeExample(t, "From a terminal")))
 
-	mia := newPatron([]string{r.Nodes[0].HTTP, r.Nodes[1].HTTP, r.Nodes[2].HTTP}, 0)
-	if err := mia.open(t.Context(), "reference", "Where is the atlas?"); err != nil {
+	mia := demotest.NewPatron([]string{r.Nodes[0].HTTP, r.Nodes[1].HTTP, r.Nodes[2].HTTP}, 0)
+	if err := mia.Open(t.Context(), "reference", "Where is the atlas?"); err != nil {
 		t.Fatal(err)
 	}
 	runExamples(t, home, readmeExample(t, "Kill the leader"))
-	if err := mia.post(t.Context(), "Still there?"); err != nil {
+	if err := mia.Post(t.Context(), "Still there?"); err != nil {
 		t.Errorf("message after the failover: %v", err)
 	}
 
-	r.until("status shows the dead node and a new leader", func() error {
-		_, out, errs := refdesk(t, "status", "--dir", r.Dir)
+	r.Until("status shows the dead node and a new leader", func() error {
+		_, out, errs := demotest.Run(t, "status", "--dir", r.Dir)
 		if !regexp.MustCompile(`leads +up`).MatchString(out) || !regexp.MustCompile(`votes +(silent|not heard)`).MatchString(out) {
 			return errors.New(out + errs)
 		}

@@ -17,6 +17,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // readmeTour clicks the controls that the README's tour names in bold, in that order.
@@ -75,10 +76,10 @@ func TestBrowserREADMETour(t *testing.T) {
 	tour := readTour(t)
 
 	staff := startBrowser(t, r.Staff)
-	staff.signIn(r.operator(t, "ana"))
+	staff.signIn(r.Operator(t, "ana"))
 	staff.wait("the board is live", `$("lists").dataset.live`)
 	tour.click(staff, "Start shift")
-	r.until("Reference is online", func() error { return checkOnline(http.DefaultClient, r.HTTP) })
+	r.Until("Reference is online", func() error { return demotest.CheckOnline(http.DefaultClient, r.HTTP) })
 
 	patron := startBrowser(t, r.HTTP)
 	patron.openWidget()
@@ -114,7 +115,7 @@ func TestBrowserREADMETour(t *testing.T) {
 	staff.wait("a match is highlighted", `/late|fee/i.test(document.querySelector("main mark").textContent)`)
 
 	lead := startBrowser(t, r.Staff)
-	lead.signIn(r.operator(t, "lena"))
+	lead.signIn(r.Operator(t, "lena"))
 	tour.readLastMonth(lead)
 	tour.changeColor(lead, r)
 	tour.editAndRestoreFAQ(lead, r)
@@ -170,7 +171,7 @@ func (tour *readmeTour) editAndRestoreFAQ(lead *browser, r *runningDemo) {
 	const addition = "Bring your own pens. "
 	client := newWebClient(tour.t)
 	waitForPublicAnswer := func(edited bool) {
-		r.until("the help centre has the saved answer", func() error {
+		r.Until("the help centre has the saved answer", func() error {
 			page := string(client.get(r.HTTP + "/faq/how-do-i-book-a-group-room"))
 			if strings.Contains(page, strings.TrimSpace(addition)) != edited || !strings.Contains(page, "screen and webcam</td>") {
 				return fmt.Errorf("got %s, want the table of rooms, and the addition: %t", page, edited)
@@ -209,7 +210,7 @@ func (b *browser) waitForFAQEditor() {
 func waitInOutbox(t *testing.T, r *runningDemo, recipient string) {
 	t.Helper()
 	client := newWebClient(t)
-	client.signIn(r.Nodes[0], r.operator(t, "ana"))
+	client.signIn(r.Nodes[0], r.Operator(t, "ana"))
 	testenv.Eventually(t, "the Outbox has an email to "+recipient, func() bool {
 		return strings.Contains(string(client.get(nodeURL(r.Nodes[0], "staff.localhost", "/outbox"))), recipient)
 	})
@@ -218,7 +219,7 @@ func waitInOutbox(t *testing.T, r *runningDemo, recipient string) {
 func TestBrowserAdminJoinsDepartment(t *testing.T) {
 	testenv.Integration(t)
 	r := start(t, 1)
-	var saved struct{ Admin operator }
+	var saved struct{ Admin demotest.Operator }
 	text, err := os.ReadFile(filepath.Join(r.Dir, "demo.json"))
 	if err := errors.Join(err, json.Unmarshal(text, &saved)); err != nil {
 		t.Fatal(err)
@@ -237,5 +238,5 @@ func TestBrowserAdminJoinsDepartment(t *testing.T) {
 	admin.clickLabelled("a", "Chats")
 	admin.wait("the board is live", `$("lists").dataset.live`)
 	admin.clickLabelled("button", "Start shift")
-	r.until("Reference is online", func() error { return checkOnline(http.DefaultClient, r.HTTP) })
+	r.Until("Reference is online", func() error { return demotest.CheckOnline(http.DefaultClient, r.HTTP) })
 }

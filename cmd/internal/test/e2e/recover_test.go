@@ -15,7 +15,7 @@ func TestRecoverChecksTheDatabase(t *testing.T) {
 	testenv.SkipIfShort(t)
 	t.Parallel()
 	r := start(t, 3)
-	r.stop()
+	r.Stop()
 
 	config := filepath.Join(r.Dir, "n0/refdesk.toml")
 	assertExit(t, 1, "add --force to proceed", "recover", "-c", config)

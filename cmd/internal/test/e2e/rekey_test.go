@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // Rotating the key of three nodes under load loses no acknowledged message. Earlier backups need the
@@ -23,39 +24,39 @@ func TestKeyRotation(t *testing.T) {
 	l.waitForAcks(r, chats)
 	keyOf := func(i int) []byte {
 		t.Helper()
-		key, err := os.ReadFile(filepath.Join(r.data(i), "desk.key"))
+		key, err := os.ReadFile(filepath.Join(r.DataDir(i), "desk.key"))
 		if err != nil {
 			t.Fatal(err)
 		}
 		return key
 	}
 	before, saved := keyOf(0), filepath.Join(t.TempDir(), "before")
-	r.mustRun("backup", saved, "--dir", r.data(1))
+	r.mustRun("backup", saved, "--dir", r.DataDir(1))
 
-	said := r.mustRun("rekey", "--dir", r.data(1))
+	said := r.mustRun("rekey", "--dir", r.DataDir(1))
 	old := regexp.MustCompile(`It is in (\S+)\.\n`).FindStringSubmatch(said)
 	if old == nil || !strings.Contains(said, "now encrypted with the new key") {
 		t.Fatalf("refdesk rekey says %q", said)
 	}
 	for i := range r.Nodes {
-		r.waitReady(i)
+		r.WaitReady(i)
 		if key := keyOf(i); bytes.Equal(key, before) || !bytes.Equal(key, keyOf(0)) {
 			t.Errorf("%s has another key than the others, or the old one", r.Nodes[i].ID)
 		}
 	}
-	if words := r.status(0).Words; strings.Contains(words, "new key") {
+	if words := r.Status(0).Words; strings.Contains(words, "new key") {
 		t.Errorf("refdesk status says %q", words)
 	}
 	l.waitForAcks(r, chats)
 	l.verify(r)
-	assertVerifies(t, "--dir", r.data(0))
+	demotest.AssertVerifies(t, "--dir", r.DataDir(0))
 
-	assertVerifies(t, saved, "--key", old[1])
-	if code, out, _ := refdesk(t, "verify", saved, "--key", filepath.Join(r.data(0), "desk.key")); code != 1 || !strings.Contains(out, "key") {
+	demotest.AssertVerifies(t, saved, "--key", old[1])
+	if code, out, _ := demotest.Run(t, "verify", saved, "--key", filepath.Join(r.DataDir(0), "desk.key")); code != 1 || !strings.Contains(out, "key") {
 		t.Errorf("a backup from before with the new key: exit %d, %s", code, out)
 	}
 	saved = filepath.Join(t.TempDir(), "after")
-	r.mustRun("backup", saved, "--dir", r.data(2))
-	assertVerifies(t, saved, "--key", filepath.Join(r.data(0), "desk.key"))
+	r.mustRun("backup", saved, "--dir", r.DataDir(2))
+	demotest.AssertVerifies(t, saved, "--key", filepath.Join(r.DataDir(0), "desk.key"))
 	r.join("n3")
 }

@@ -15,6 +15,7 @@ import (
 	"refdesk/cluster/lib/testenv"
 	"refdesk/cluster/raftlog"
 	"refdesk/cmd/internal/test/compat"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // The contents of a compat.Desk archive.
@@ -41,11 +42,11 @@ func upgradeStoredDesk(t *testing.T, release compat.Release) {
 	data, err := os.ReadFile(filepath.Join(dir, storedChat))
 	mustSucceed(t, errors.Join(err, json.Unmarshal(data, &chat)))
 
-	r := startProgram(t, binary(t), 1, "--dir", filepath.Join(dir, storedDemo)) // on new ports
+	r := startProgram(t, demotest.Binary(t), 1, "--dir", filepath.Join(dir, storedDemo)) // on new ports
 	r.waitLevel(domain.Level)
 
 	staff := newWebClient(t)
-	staff.signIn(r.Nodes[0], r.operator(t, "ana"))
+	staff.signIn(r.Nodes[0], r.Operator(t, "ana"))
 	emailTicket(t, r, staff, "wyvern")
 	if err := checkListsTicket(r, staff, "gryphon"); err != nil {
 		t.Error(err)
@@ -59,15 +60,15 @@ func TestWriteReleaseDesks(t *testing.T) {
 		r.waitLevel(release.Level)
 		d := fillDesk(t, r)
 		d.phone.close() // or the node would wait for it to say goodbye
-		r.stop()
-		assertLogHasNoLocalPath(t, r.data(0))
+		r.Stop()
+		assertLogHasNoLocalPath(t, r.DataDir(0))
 		mustSucceed(t, copySparse(r.Dir, filepath.Join(dir, storedDemo)))
 
 		// With TLS, the configuration in the backup would have the certificate's absolute path.
 		for _, key := range []string{"tls.cert", "tls.key", "http.tls_listen", "xmpp.tls_listen", "xmpp.listen"} {
-			r.flags = append(r.flags, "--set", key+`=""`)
+			r.Flags = append(r.Flags, "--set", key+`=""`)
 		}
-		r.launch()
+		r.Launch()
 		d.backUp(filepath.Join(dir, storedBackup))
 		storedBackupIn(t, dir).unseal()
 

@@ -16,6 +16,7 @@ import (
 	"refdesk/cluster/lib/testenv"
 	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/test/compat"
+	"refdesk/cmd/internal/test/demotest"
 	"refdesk/gateway/web/webtest"
 )
 
@@ -54,10 +55,10 @@ func upgradeRunningDesk(t *testing.T, release compat.Release) {
 	backedUp := d.chat()
 
 	d.phone.close() // or the node would wait for it to say goodbye
-	d.stop()
-	d.program = binary(t)
-	d.restart(0)
-	mustSucceed(t, d.patron.post(t.Context(), "The one in the picture."))
+	d.Stop()
+	d.Program = demotest.Binary(t)
+	d.Restart(0)
+	mustSucceed(t, d.patron.Post(t.Context(), "The one in the picture."))
 	mustSucceed(t, d.phone.post(t.Context(), d.phone.chat, "That is Ben Nevis."))
 
 	d.waitLevel(domain.Level)
@@ -70,7 +71,7 @@ func upgradeRunningDesk(t *testing.T, release compat.Release) {
 // usedDesk is a demo with a ticket and an open chat, and the clients that are signed in to it.
 type usedDesk struct {
 	*runningDemo
-	patron  *patron
+	patron  *demotest.Patron
 	phone   *writer
 	staff   *webClient
 	picture []byte
@@ -82,32 +83,32 @@ func fillDesk(t *testing.T, r *runningDemo) *usedDesk {
 	first := r.Nodes[0]
 	d := &usedDesk{
 		runningDemo: r,
-		patron:      newPatron([]string{first.HTTP}, 0),
-		phone:       newWriter(t, r.desk, "ana", "1", 0),
+		patron:      demotest.NewPatron([]string{first.HTTP}, 0),
+		phone:       newWriter(t, r.Desk, "ana", "1", 0),
 		staff:       newWebClient(t),
 		picture:     webtest.Picture(100),
 	}
 
 	d.phone.signIn(t)
-	r.until("the department is online", func() error { return checkOnline(http.DefaultClient, first.HTTP) })
-	mustSucceed(t, d.patron.open(t.Context(), "reference", "What is this mountain?"))
+	r.Until("the department is online", func() error { return demotest.CheckOnline(http.DefaultClient, first.HTTP) })
+	mustSucceed(t, d.patron.Open(t.Context(), "reference", "What is this mountain?"))
 
-	d.phone.chat = "c" + d.patron.chat + "@" + r.ChatDomain
-	mustSucceed(t, d.phone.post(t.Context(), "desk@"+r.ChatDomain, d.patron.chat))
+	d.phone.chat = "c" + d.patron.Chat + "@" + r.ChatDomain
+	mustSucceed(t, d.phone.post(t.Context(), "desk@"+r.ChatDomain, d.patron.Chat))
 	d.phone.acked = nil
 	mustSucceed(t, d.phone.post(t.Context(), d.phone.chat, "Which one do you mean?"))
-	d.staff.upload(r, first.HTTP+"/api/v1/chats/"+d.patron.chat+"/files", d.patron.opening["token"], "f1", "mountain.png", d.picture)
+	d.staff.upload(r, first.HTTP+"/api/v1/chats/"+d.patron.Chat+"/files", d.patron.Opening["token"], "f1", "mountain.png", d.picture)
 
-	d.staff.signIn(first, r.operator(t, "ana"))
+	d.staff.signIn(first, r.Operator(t, "ana"))
 	emailTicket(t, r, d.staff, "gryphon")
 	return d
 }
 
 // backUp makes a backup with the demo's own program.
 func (d *usedDesk) backUp(to string) {
-	d.t.Helper()
-	if out, err := testenv.Command(d.program, "backup", to, "--dir", d.data(0)).CombinedOutput(); err != nil {
-		d.t.Fatalf("backup: %v, %s", err, out)
+	d.T.Helper()
+	if out, err := testenv.Command(d.Program, "backup", to, "--dir", d.DataDir(0)).CombinedOutput(); err != nil {
+		d.T.Fatalf("backup: %v, %s", err, out)
 	}
 }
 
@@ -116,7 +117,7 @@ func emailTicket(t *testing.T, r *runningDemo, staff *webClient, word string) {
 	t.Helper()
 	const from = "ada@patron.test"
 	mustSucceed(t, smtp.SendMail(r.SMTP, nil, from, []string{"help@localhost"}, []byte(mailWith(from, word))))
-	r.until("the email is a ticket", func() error { return checkListsTicket(r, staff, word) })
+	r.Until("the email is a ticket", func() error { return checkListsTicket(r, staff, word) })
 }
 
 func checkListsTicket(r *runningDemo, staff *webClient, word string) error {
@@ -128,10 +129,10 @@ func checkListsTicket(r *runningDemo, staff *webClient, word string) error {
 }
 
 func (r *runningDemo) waitLevel(want uint64) {
-	r.t.Helper()
-	r.until(fmt.Sprint("the desk has level ", want), func() error {
+	r.T.Helper()
+	r.Until(fmt.Sprint("the desk has level ", want), func() error {
 		var s state
-		err := ctl.Call(r.t.Context(), r.data(0), "status", nil, &s)
+		err := ctl.Call(r.T.Context(), r.DataDir(0), "status", nil, &s)
 		if err == nil && s.Level != want {
 			return fmt.Errorf("it has %d", s.Level)
 		}
@@ -154,9 +155,9 @@ type ackedMessage struct {
 }
 
 func (d *usedDesk) chat() ackedChat {
-	c := ackedChat{Number: d.patron.chat, Token: d.patron.opening["token"], Answers: slices.Clone(d.phone.acked), Picture: d.picture}
-	for _, a := range d.patron.acked {
-		c.Messages = append(c.Messages, ackedMessage{a.id, a.text, a.seq})
+	c := ackedChat{Number: d.patron.Chat, Token: d.patron.Opening["token"], Answers: slices.Clone(d.phone.acked), Picture: d.picture}
+	for _, a := range d.patron.Acked {
+		c.Messages = append(c.Messages, ackedMessage{a.ID, a.Text, a.Seq})
 	}
 	return c
 }
@@ -164,18 +165,18 @@ func (d *usedDesk) chat() ackedChat {
 // assertServedBy checks that the patron can read the whole chat at a node's URL.
 func (c ackedChat) assertServedBy(t *testing.T, url string) {
 	t.Helper()
-	p := newPatron([]string{url}, 0)
-	p.chat = c.Number
-	p.opening = map[string]string{"token": c.Token}
+	p := demotest.NewPatron([]string{url}, 0)
+	p.Chat = c.Number
+	p.Opening = map[string]string{"token": c.Token}
 	for _, m := range c.Messages {
-		p.acked = append(p.acked, ack{id: m.ID, text: m.Text, seq: m.Seq})
+		p.Acked = append(p.Acked, demotest.Ack{ID: m.ID, Text: m.Text, Seq: m.Seq})
 	}
 
-	events, err := p.history(t.Context(), url)
+	events, err := p.History(t.Context(), url)
 	mustSucceed(t, err)
 
-	wrong := append(checkHistory(p.acked, events), checkAnswers(c.Answers, events)...)
-	if !slices.ContainsFunc(events, func(e event) bool { return e.Kind == "file" }) {
+	wrong := append(demotest.CheckHistory(p.Acked, events), demotest.CheckAnswers(c.Answers, events)...)
+	if !slices.ContainsFunc(events, func(e demotest.Event) bool { return e.Kind == "file" }) {
 		wrong = append(wrong, "the file is missing")
 	}
 	for _, e := range events {
@@ -192,22 +193,22 @@ func (c ackedChat) assertServedBy(t *testing.T, url string) {
 // backedUp, and a new backup.
 func assertUpgradedData(t *testing.T, r *runningDemo, release compat.Release, chat ackedChat, saved string, backedUp ackedChat) {
 	t.Helper()
-	key := filepath.Join(r.data(0), "desk.key")
+	key := filepath.Join(r.DataDir(0), "desk.key")
 	assertRestores := func(backup string, want ackedChat) {
 		t.Helper()
-		url, home := restored(t, r, backup, key)
+		url, home := demotest.Restore(t, r.Demo, backup, key)
 		want.assertServedBy(t, url)
-		assertVerifies(t, "--dir", home)
+		demotest.AssertVerifies(t, "--dir", home)
 	}
 
 	chat.assertServedBy(t, r.Nodes[0].HTTP)
-	assertVerifies(t, "--dir", r.data(0))
-	assertVerifies(t, saved, "--key", key)
+	demotest.AssertVerifies(t, "--dir", r.DataDir(0))
+	demotest.AssertVerifies(t, saved, "--key", key)
 	assertRestores(saved, backedUp)
 
 	again := filepath.Join(t.TempDir(), "again")
-	r.mustRun("backup", again, "--dir", r.data(0))
-	assertVerifies(t, again, "--key", key)
+	r.mustRun("backup", again, "--dir", r.DataDir(0))
+	demotest.AssertVerifies(t, again, "--key", key)
 
 	// Once upgraded, the desks of all releases have the same kind of backup.
 	if release == compat.FirstRelease() || release == compat.LastRelease() {

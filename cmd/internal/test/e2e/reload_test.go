@@ -28,17 +28,17 @@ import (
 
 // renew gives node i another certificate for web and XMPP, as a program does that renews them, and returns the old one.
 func (r *runningDemo) renew(i int) *x509.Certificate {
-	r.t.Helper()
-	file := filepath.Join(filepath.Dir(r.data(i)), "server")
+	r.T.Helper()
+	file := filepath.Join(filepath.Dir(r.DataDir(i)), "server")
 	old, err := tls.LoadX509KeyPair(file+".pem", file+".key")
 	if err != nil {
-		r.t.Fatal(err)
+		r.T.Fatal(err)
 	}
 	cert, err1 := os.ReadFile(r.CA)
 	key, err2 := os.ReadFile(strings.TrimSuffix(r.CA, "pem") + "key")
 	ca, err := clusterca.LoadCA(clusterca.KeyPair{Cert: cert, Key: key})
 	if err := errors.Join(err1, err2, err); err != nil {
-		r.t.Fatal(err)
+		r.T.Fatal(err)
 	}
 	hosts := old.Leaf.DNSNames
 	for _, ip := range old.Leaf.IPAddresses {
@@ -46,10 +46,10 @@ func (r *runningDemo) renew(i int) *x509.Certificate {
 	}
 	pair, err := ca.Server(hosts, time.Now())
 	if err != nil {
-		r.t.Fatal(err)
+		r.T.Fatal(err)
 	}
 	if err := errors.Join(renameio.WriteFile(file+".pem", pair.Cert, 0o644), renameio.WriteFile(file+".key", pair.Key, 0o600)); err != nil {
-		r.t.Fatal(err)
+		r.T.Fatal(err)
 	}
 	return old.Leaf
 }
@@ -66,17 +66,17 @@ func (r *runningDemo) shown(w *writer, addr string) (*x509.Certificate, error) {
 
 // hangUp rewrites the configuration of node i, and has the node read it again.
 func (r *runningDemo) hangUp(i int, old, replacement string) {
-	r.t.Helper()
+	r.T.Helper()
 	file := r.Nodes[i].Start[3]
 	text, err := os.ReadFile(file)
 	if err != nil || !strings.Contains(string(text), old) {
-		r.t.Fatalf("%s has no %q, %v", file, old, err)
+		r.T.Fatalf("%s has no %q, %v", file, old, err)
 	}
 	if err := os.WriteFile(file, []byte(strings.Replace(string(text), old, replacement, 1)), 0o600); err != nil {
-		r.t.Fatal(err)
+		r.T.Fatal(err)
 	}
-	if err := r.own[r.Nodes[i].ID].Process.Signal(syscall.SIGHUP); err != nil {
-		r.t.Fatal(err)
+	if err := r.Own[r.Nodes[i].ID].Process.Signal(syscall.SIGHUP); err != nil {
+		r.T.Fatal(err)
 	}
 }
 
@@ -86,10 +86,10 @@ func TestReloadWithoutDowntime(t *testing.T) {
 	testenv.SkipIfShort(t)
 	t.Parallel()
 	r := start(t, 1)
-	r.stop()
+	r.Stop()
 	r.serve(0)
-	r.waitReady(0)
-	w := newWriter(t, r.desk, "ana", "0", 0)
+	r.WaitReady(0)
+	w := newWriter(t, r.Desk, "ana", "0", 0)
 	w.signIn(t)
 	session := w.conn
 	client := &http.Client{Timeout: timeout, Transport: &http.Transport{TLSClientConfig: &tls.Config{RootCAs: w.roots}}}
@@ -123,7 +123,7 @@ func TestReloadWithoutDowntime(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, addr := range []string{u.Host, r.XMPPS} {
-		r.until(addr+" shows the new certificate", func() error {
+		r.Until(addr+" shows the new certificate", func() error {
 			c, err := r.shown(w, addr)
 			if err == nil && c.Equal(old) {
 				err = fmt.Errorf("it is that of %s", c.NotBefore)
@@ -133,15 +133,15 @@ func TestReloadWithoutDowntime(t *testing.T) {
 	}
 
 	r.hangUp(0, "sites = []", "sites = ['"+site+"']")
-	r.until("the site is let in", func() error {
+	r.Until("the site is let in", func() error {
 		if status, _ := get(); status != http.StatusOK {
 			return fmt.Errorf("status %d", status)
 		}
 		return nil
 	})
 	r.hangUp(0, "sites = ['"+site+"']", "sites = 3")
-	r.until("the log names the mistake", func() error {
-		if !strings.Contains(r.log.tail(), "http.sites: write a list") {
+	r.Until("the log names the mistake", func() error {
+		if !strings.Contains(r.Log.Tail(), "http.sites: write a list") {
 			return errors.New("not yet")
 		}
 		return nil

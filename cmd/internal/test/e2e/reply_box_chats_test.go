@@ -12,12 +12,13 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // walkChat is the model of one chat's reply box.
 type walkChat struct {
 	name   string
-	patron *patron
+	patron *demotest.Patron
 	texts  []string // the undo history
 	at     int      // index of the text that the box should show
 	sent   []string
@@ -94,7 +95,7 @@ func TestBrowserReplyBoxKeepsChatsApart(t *testing.T) {
 	r := start(t, 1)
 	w := &chatWalk{open: &walkChat{name: "Mia"}, other: &walkChat{name: "Leo"}}
 	w.browser = startBrowser(t, r.Staff)
-	w.signIn(r.operator(t, "ana"))
+	w.signIn(r.Operator(t, "ana"))
 	w.wait("the board is live", `$("lists").dataset.live`)
 	w.click(`$("start")`)
 	w.wait("Ana is online", `$("duty").textContent === "You are online."`)
@@ -134,8 +135,8 @@ func TestBrowserReplyBoxKeepsChatsApart(t *testing.T) {
 	w.wait("the note is saved", `$("pane-lines").querySelector(".staff-note:not(.draft)")`)
 
 	for _, c := range chats {
-		r.until(c.name+" has the replies", func() error {
-			events, err := c.patron.history(t.Context(), r.HTTP)
+		r.Until(c.name+" has the replies", func() error {
+			events, err := c.patron.History(t.Context(), r.HTTP)
 			var got []string
 			for _, e := range events {
 				if e.From == "staff" {

@@ -198,7 +198,7 @@ func TestBrowserReplyBoxSendsWhatItShows(t *testing.T) {
 	r := start(t, 1)
 	w := &replyWalk{browser: startBrowser(t, r.Staff), random: rand.New(rand.NewPCG(1, 2)), box: []string{walkPatron}}
 	w.other = startBrowser(t, r.Staff)
-	ana := r.operator(t, "ana")
+	ana := r.Operator(t, "ana")
 	for _, tab := range []*browser{w.browser, w.other} {
 		tab.signIn(ana)
 		tab.wait("Start is shown", `$("start")`)

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
@@ -19,9 +20,9 @@ func TestRotaDecidesWhoIsRung(t *testing.T) {
 	testenv.Integration(t)
 	t.Parallel()
 	r := start(t, 1)
-	bot, dir := "desk@"+r.ChatDomain, r.data(0)
-	ana := xmpptest.StartSlixmpp(t, r.login("ana", 0))
-	ben := xmpptest.StartSlixmpp(t, r.login("ben", 0))
+	bot, dir := "desk@"+r.ChatDomain, r.DataDir(0)
+	ana := xmpptest.StartSlixmpp(t, r.Login("ana", 0))
+	ben := xmpptest.StartSlixmpp(t, r.Login("ben", 0))
 	ben.WaitMessage(bot, "You are online: chats ring for you.")
 
 	file := filepath.Join(t.TempDir(), "rota.ics")
@@ -83,7 +84,7 @@ func TestRotaImportKeepsOtherDatesAndRefusesDoubts(t *testing.T) {
 	assertRefused := func(file, want string) {
 		t.Helper()
 		before := list()
-		code, _, errs := refdesk(t, "rota", "import", file, "--dir", r.data(0))
+		code, _, errs := demotest.Run(t, "rota", "import", file, "--dir", r.DataDir(0))
 		if code == 0 || !strings.Contains(errs, want) || list() != before {
 			t.Errorf("got exit %d and %q, want a refusal with %q that changes nothing", code, errs, want)
 		}

@@ -17,6 +17,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 var searchExample = regexp.MustCompile(`<li><a href="[^"]*"><code>(.*?)</code>`)
@@ -25,19 +26,19 @@ func TestDemoSampleData(t *testing.T) {
 	testenv.SkipIfShort(t)
 	t.Parallel()
 	r := start(t, 3, "--sample-data")
-	if logs := r.logs(); strings.Contains(logs, "Could not add") {
+	if logs := r.Logs(); strings.Contains(logs, "Could not add") {
 		t.Fatalf("got a warning, want all sample data added:\n%s", logs)
 	}
 
 	staff := newWebClient(t)
-	staff.signIn(r.Nodes[0], r.operator(t, "ana"))
+	staff.signIn(r.Nodes[0], r.Operator(t, "ana"))
 	page := func(path string) string {
 		_, body := staff.do(http.NewRequestWithContext(t.Context(), http.MethodGet, nodeURL(r.Nodes[0], "staff.localhost", path), nil))
 		return string(body)
 	}
 	waitForText := func(path, want string) {
 		t.Helper()
-		r.until(path, func() error {
+		r.Until(path, func() error {
 			if got := page(path); !strings.Contains(got, want) {
 				return fmt.Errorf("got %s, want it to contain %q", got, want)
 			}
@@ -58,14 +59,14 @@ func TestDemoSampleData(t *testing.T) {
 	waitForText("/record?department=reference&at="+time.Now().AddDate(0, 0, -3).Format(time.DateOnly)+"T23:59", " · READ ")
 	waitForText("/rota", "Priya")
 	waitForText("/search?q=%22corrected+the+catalogue%22&in=tickets", "Broken link to")
-	if got := r.mustRun("settings", "statistics.per-person", "--dir", r.data(0)); !regexp.MustCompile(`per-person\W+(is )?on\b`).MatchString(got) {
+	if got := r.mustRun("settings", "statistics.per-person", "--dir", r.DataDir(0)); !regexp.MustCompile(`per-person\W+(is )?on\b`).MatchString(got) {
 		t.Errorf("got %q, want per-person statistics on", got)
 	}
-	if got := r.mustRun("patrons", "list", "Hannah", "Reid", "--dir", r.data(0)); !strings.Contains(got, "hannah.reid@mail.example") {
+	if got := r.mustRun("patrons", "list", "Hannah", "Reid", "--dir", r.DataDir(0)); !strings.Contains(got, "hannah.reid@mail.example") {
 		t.Errorf("patron directory: got %q, want Hannah Reid", got)
 	}
-	r.until("no operator is online", func() error {
-		if checkOnline(http.DefaultClient, r.HTTP) == nil {
+	r.Until("no operator is online", func() error {
+		if demotest.CheckOnline(http.DefaultClient, r.HTTP) == nil {
 			return errors.New("got online, want closed")
 		}
 		return nil
@@ -98,8 +99,8 @@ func TestDemoSampleData(t *testing.T) {
 
 	// Chats and tickets share one sequence of numbers, so anything added again would leave a gap.
 	before := nextTicketNumber(t, r, "before")
-	r.stop()
-	r.launch()
+	r.Stop()
+	r.Launch()
 	if got := nextTicketNumber(t, r, "after"); got != before+1 {
 		t.Errorf("first ticket after a second start: got number %d, want %d", got, before+1)
 	}
@@ -113,10 +114,10 @@ func TestBrowserSampleDataWalkthrough(t *testing.T) {
 	r := start(t, 1, "--time-zone", zone, "--sample-data", "--set", "clocks.mail_hold=1s")
 
 	staff := startBrowser(t, r.Staff)
-	staff.signIn(r.operator(t, "ana"))
+	staff.signIn(r.Operator(t, "ana"))
 	staff.wait("Start is shown", `$("start") && $("start").offsetParent`)
 	staff.Click("#start")
-	r.until("Reference is online", func() error { return checkOnline(http.DefaultClient, r.HTTP) })
+	r.Until("Reference is online", func() error { return demotest.CheckOnline(http.DefaultClient, r.HTTP) })
 
 	patron := startBrowser(t, r.HTTP)
 	patron.openWidget()
@@ -135,8 +136,8 @@ func TestBrowserSampleDataWalkthrough(t *testing.T) {
 	staff.click(`document.querySelector("#reply button.main")`)
 
 	client := newWebClient(t)
-	client.signIn(r.Nodes[0], r.operator(t, "ana"))
-	r.until("the reply is in the outbox", func() error {
+	client.signIn(r.Nodes[0], r.Operator(t, "ana"))
+	r.Until("the reply is in the outbox", func() error {
 		got := string(client.get(nodeURL(r.Nodes[0], "staff.localhost", "/outbox")))
 		if !strings.Contains(got, "tomasz.wolski@mail.example") {
 			return fmt.Errorf("got %s, want an email to Tomasz", got)

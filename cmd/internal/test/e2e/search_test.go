@@ -17,7 +17,7 @@ import (
 func (r *runningDemo) waitIndexed(t *testing.T, node int, query, want string) {
 	t.Helper()
 	web := newWebClient(t)
-	web.signIn(r.Nodes[node], r.operator(t, "ana"))
+	web.signIn(r.Nodes[node], r.Operator(t, "ana"))
 	address := nodeURL(r.Nodes[node], "staff.localhost", "/search?q="+url.QueryEscape(query))
 
 	testenv.Eventually(t, "search finds "+query, func() bool {
@@ -62,7 +62,7 @@ func TestSearchShowsAnswers(t *testing.T) {
 	ana.waitMessage(bot, "/devices")
 
 	web := newWebClient(t)
-	web.signIn(r.Nodes[0], r.operator(t, "ana"))
+	web.signIn(r.Nodes[0], r.Operator(t, "ana"))
 	get := func(path string) string {
 		return html.UnescapeString(string(web.get(nodeURL(r.Nodes[0], "staff.localhost", path))))
 	}

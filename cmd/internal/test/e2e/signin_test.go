@@ -68,7 +68,7 @@ func TestBrowserSignsIn(t *testing.T) {
 	in(b, "Maya Ortiz")
 
 	b = page()
-	ana := r.operator(t, "ana")
+	ana := r.Operator(t, "ana")
 	b.signIn(ana)
 	b.Do(chromedp.Navigate(r.Staff + "/second-step"))
 	b.wait("the key for the app", `$("key")`)

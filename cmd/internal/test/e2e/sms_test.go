@@ -22,6 +22,7 @@ import (
 	"refdesk/bridge/mailtest"
 	"refdesk/cluster/lib/testenv"
 	"refdesk/cmd/internal/ctl"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // TestKannelUnderLeaderKill kills the leader while it submits a reply. Texts keep arriving, and Kannel
@@ -29,7 +30,7 @@ import (
 func TestKannelUnderLeaderKill(t *testing.T) {
 	k := newKannel(t)
 	d := &textingDesk{runningDemo: start(t, 3, "--set", "clocks.mail_hold=1s"), staff: newWebClient(t)}
-	d.staff.signIn(d.Nodes[0], d.operator(t, "lena"))
+	d.staff.signIn(d.Nodes[0], d.Operator(t, "lena"))
 
 	exchanges := []struct {
 		question, answer string
@@ -76,15 +77,15 @@ func TestKannelUnderLeaderKill(t *testing.T) {
 	t.Cleanup(balancer.Close)
 
 	k.start(regexp.MustCompile(`http://[^/]+`).ReplaceAllString(d.addKannel(gateway.URL), balancer.URL))
-	d.mustRun("sms", "test", libraryPhone, "--dir", d.data(0))
+	d.mustRun("sms", "test", libraryPhone, "--dir", d.DataDir(0))
 
 	for i, x := range exchanges[:beforeKill] {
 		k.text(phone(i), x.question)
 		d.reply(phone(i), x.answer)
 	}
 	testenv.Eventually(t, "the leader submits the last reply", submitting.Load)
-	leader := d.leader()
-	d.kill(leader)
+	leader := d.Leader()
+	d.Kill(leader)
 	release()
 
 	d.node = (leader + 1) % 3
@@ -94,12 +95,12 @@ func TestKannelUnderLeaderKill(t *testing.T) {
 	for i := beforeKill; i < len(exchanges); i++ {
 		d.reply(phone(i), exchanges[i].answer)
 	}
-	d.restart(leader)
+	d.Restart(leader)
 
 	testenv.Eventually(t, "Kannel has repeated every text", func() bool { return int(repeated.Load()) >= len(exchanges) })
 	for i, x := range exchanges {
 		d.waitOnTicket(phone(i), ">Delivered<")
-		d.until("the reply has arrived once", func() error {
+		d.Until("the reply has arrived once", func() error {
 			if got := k.received(phone(i), x.inUCS2); got != x.answer {
 				return fmt.Errorf("got %q, want %q", got, x.answer)
 			}
@@ -117,24 +118,24 @@ func TestKannelBehindCaddy(t *testing.T) {
 	k := newKannel(t)
 	mailtest.Need(t, "caddy")
 	d := &textingDesk{runningDemo: start(t, 1, "--set", "clocks.mail_hold=1s"), staff: newWebClient(t)}
-	d.staff.signIn(d.Nodes[0], d.operator(t, "lena"))
+	d.staff.signIn(d.Nodes[0], d.Operator(t, "lena"))
 	k.start(regexp.MustCompile(`http://[^/]+`).ReplaceAllString(d.addKannel(k.sendURL()), d.startCaddy(t)))
 
 	k.text(phone, "Open on Sunday?")
 	d.ticketOf(phone)
-	sendTest := []string{"sms", "test", libraryPhone, "--to", adminPhone, "--dir", d.data(0)}
+	sendTest := []string{"sms", "test", libraryPhone, "--to", adminPhone, "--dir", d.DataDir(0)}
 	d.mustRun(sendTest...)
 	testenv.Eventually(t, "the test text has arrived", func() bool { return k.received(adminPhone, false) != "" })
 
 	const problem = "Kannel has no connection to the carrier"
 	inStatus := func() bool {
-		_, out, _ := refdesk(t, "status", "--dir", d.data(0))
+		_, out, _ := demotest.Run(t, "status", "--dir", d.DataDir(0))
 		return strings.Contains(strings.Join(strings.Fields(out), " "), problem)
 	}
 
 	_ = k.smsc.Close()
 	testenv.Eventually(t, "sms test fails", func() bool {
-		code, _, message := refdesk(t, sendTest...)
+		code, _, message := demotest.Run(t, sendTest...)
 		return code != 0 && strings.Contains(message, problem)
 	})
 	d.reply(phone, "From ten.")
@@ -170,16 +171,16 @@ func TestKannelOptOutSurvivesRekeying(t *testing.T) {
 	const phone = "+12025550150"
 	k := newKannel(t)
 	d := &textingDesk{runningDemo: start(t, 1, "--set", "clocks.mail_hold=1s"), staff: newWebClient(t)}
-	d.staff.signIn(d.Nodes[0], d.operator(t, "lena"))
+	d.staff.signIn(d.Nodes[0], d.Operator(t, "lena"))
 	k.start(d.addKannel(k.sendURL()))
 
 	k.text(phone[2:], "Cancel 🙏") // in national form
 	d.waitOnTicket(phone, "has opted out")
 	testenv.Eventually(t, "the opt-out is confirmed", func() bool { return k.received(phone, false) == optOutConfirmation })
-	d.mustRun("erase", "--person", phone, "--yes", "--dir", d.data(0))
-	d.mustRun("rekey", "--dir", d.data(0))
-	d.waitReady(0)
-	d.staff.signIn(d.Nodes[0], d.operator(t, "lena"))
+	d.mustRun("erase", "--person", phone, "--yes", "--dir", d.DataDir(0))
+	d.mustRun("rekey", "--dir", d.DataDir(0))
+	d.WaitReady(0)
+	d.staff.signIn(d.Nodes[0], d.Operator(t, "lena"))
 
 	k.text(phone, "Hello again")
 	d.waitOnTicket(phone, "has opted out")
@@ -199,8 +200,8 @@ func TestFailingSMSGatewayShowsOnEveryNode(t *testing.T) {
 	d.addKannel(gateway.URL)
 	for i := range d.Nodes {
 		testenv.Eventually(t, fmt.Sprint("the status of node ", i, " names the gateway"), func() bool {
-			var status deskStatus
-			err := ctl.Call(t.Context(), d.data(i), "status", nil, &status)
+			var status demotest.Status
+			err := ctl.Call(t.Context(), d.DataDir(i), "status", nil, &status)
 			return err == nil && strings.Contains(strings.Join(status.Problems, " "), "SMS gateway of "+libraryPhone)
 		})
 	}
@@ -223,17 +224,17 @@ type textingDesk struct {
 }
 
 func (d *textingDesk) addKannel(address string) string {
-	file := filepath.Join(d.t.TempDir(), "password")
+	file := filepath.Join(d.T.TempDir(), "password")
 	if err := os.WriteFile(file, []byte(kannelPassword+"\n"), 0o600); err != nil {
-		d.t.Fatal(err)
+		d.T.Fatal(err)
 	}
 
-	testenv.Eventually(d.t, "the feature level includes SMS", func() bool {
-		_, _, problem := refdesk(d.t, "sms", "add", "none", "--gateway", "kannel", "--department", "reference", "--secret-file", file, "--dir", d.data(0))
+	testenv.Eventually(d.T, "the feature level includes SMS", func() bool {
+		_, _, problem := demotest.Run(d.T, "sms", "add", "none", "--gateway", "kannel", "--department", "reference", "--secret-file", file, "--dir", d.DataDir(0))
 		return strings.Contains(problem, "country code")
 	})
 	return d.mustRun("sms", "add", libraryPhone, "--gateway", "kannel", "--department", "reference", "--url", address,
-		"--secret-file", file, "--auto-reply", "", "--dir", d.data(0))
+		"--secret-file", file, "--auto-reply", "", "--dir", d.DataDir(0))
 }
 
 func (d *textingDesk) staffURL(path ...any) string {
@@ -248,8 +249,8 @@ type textedTicket struct {
 
 // ticketOf waits until a phone has exactly one ticket.
 func (d *textingDesk) ticketOf(phone string) (ticket textedTicket) {
-	d.t.Helper()
-	d.until(phone+" has one ticket", func() error {
+	d.T.Helper()
+	d.Until(phone+" has one ticket", func() error {
 		var all []textedTicket
 		if err := json.Unmarshal(d.staff.get(d.staffURL("/tickets.json")), &all); err != nil {
 			return err
@@ -271,15 +272,15 @@ func (d *textingDesk) ticketOf(phone string) (ticket textedTicket) {
 }
 
 func (d *textingDesk) reply(phone, text string) {
-	d.t.Helper()
+	d.T.Helper()
 	address := d.staffURL("/tickets/", d.ticketOf(phone).Number, "/reply")
-	testenv.Eventually(d.t, "the reply is accepted", func() bool {
-		return post(d.t.Context(), d.staff.client, address, url.Values{"key": {"reply-" + phone[1:]}, "text": {text}}) == http.StatusSeeOther
+	testenv.Eventually(d.T, "the reply is accepted", func() bool {
+		return post(d.T.Context(), d.staff.client, address, url.Values{"key": {"reply-" + phone[1:]}, "text": {text}}) == http.StatusSeeOther
 	})
 }
 
 func (d *textingDesk) waitOnTicket(phone, want string) {
-	d.t.Helper()
+	d.T.Helper()
 	address := d.staffURL("/tickets/", d.ticketOf(phone).Number)
-	testenv.Eventually(d.t, want+" on the ticket of "+phone, func() bool { return strings.Contains(string(d.staff.get(address)), want) })
+	testenv.Eventually(d.T, want+" on the ticket of "+phone, func() bool { return strings.Contains(string(d.staff.get(address)), want) })
 }

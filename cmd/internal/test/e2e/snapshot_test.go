@@ -16,6 +16,7 @@ import (
 
 	"refdesk/bridge/mailtest"
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // copyNode replaces the directory to with a copy of from.
@@ -59,7 +60,7 @@ func (g *rig) addClone(t *testing.T, snapshot string, shared ...string) int {
 		file: file,
 		dir:  filepath.Join(home, "data"),
 		url:  "http://" + moved[strings.TrimPrefix(original.url, "http://")],
-		log:  &lockedFile{},
+		log:  &demotest.Log{},
 	})
 	return len(g.nodes) - 1
 }
@@ -76,7 +77,7 @@ func TestRevertAndCloneMixNoPatronsAndLoseNoEmail(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	g := &mailRig{box: box, rig: newRig(t, 1, binary(t), false, nil,
+	g := &mailRig{box: box, rig: newRig(t, 1, demotest.Binary(t), false, nil,
 		"--set", "mail.domain=desk.test", "--set", "mail.tls=none", "--set", "mail.server="+smtpServer, "--set", "clocks.mail_hold=1s",
 		"--set", "mail.imap="+imapServer, "--set", "mail.imap_user=desk", "--set", "mail.imap_password_file="+password)}
 	g.Nodes[0].SMTP = smtpServer // patrons write to the mailbox
@@ -122,7 +123,7 @@ func TestRevertAndCloneMixNoPatronsAndLoseNoEmail(t *testing.T) {
 	waitFiled(8)
 
 	status := func() string {
-		_, out, _ := refdesk(t, "status", "--dir", g.nodes[0].dir)
+		_, out, _ := demotest.Run(t, "status", "--dir", g.nodes[0].dir)
 		return out
 	}
 	if out := status(); !strings.Contains(out, "no record of 2 emails") || strings.Contains(out, "restored") {

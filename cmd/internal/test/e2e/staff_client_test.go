@@ -11,12 +11,12 @@ import (
 	"fmt"
 	"net"
 	"os"
-	"slices"
 	"strconv"
 	"strings"
 	"testing"
 	"time"
 
+	"refdesk/cmd/internal/test/demotest"
 	"refdesk/gateway/format/xmpp"
 	"refdesk/gateway/format/xmpp/element"
 	"refdesk/gateway/xmpp/xmpptest"
@@ -46,10 +46,10 @@ type writer struct {
 	acked   []string // texts that are
 }
 
-func newWriter(t testing.TB, d desk, account, chat string, at int) *writer {
+func newWriter(t testing.TB, d demotest.Desk, account, chat string, at int) *writer {
 	t.Helper()
 	w := &writer{
-		login: d.login(t, account, at), at: at % len(d.Nodes), chat: "c" + chat + "@" + d.ChatDomain, roots: x509.NewCertPool(), patient: timeout, limit: attempt,
+		login: d.Login(t, account, at), at: at % len(d.Nodes), chat: "c" + chat + "@" + d.ChatDomain, roots: x509.NewCertPool(), patient: timeout, limit: demotest.AttemptTimeout,
 		dial: func(ctx context.Context, addr string) (net.Conn, error) {
 			return (&net.Dialer{}).DialContext(ctx, "tcp", addr)
 		},
@@ -106,7 +106,7 @@ func (w *writer) post(ctx context.Context, to, text string) error {
 		err := w.settled()
 		if err == nil {
 			w.acked = append(w.acked, text)
-			w.limit = attempt
+			w.limit = demotest.AttemptTimeout
 			return nil
 		}
 		w.close()
@@ -275,49 +275,6 @@ func (w *writer) exchange(xml, want string) (*element.Element, error) {
 		}
 		if el.Local == "failure" || el.Is(xmpp.NSStream, "error") {
 			return nil, errors.New(el.String())
-		}
-	}
-}
-
-// checkAnswers compares what the server acknowledged with what the patron of the chat reads: each
-// message exactly once.
-func checkAnswers(acked []string, events []event) []string {
-	var wrong []string
-	there := map[string]int{}
-	for _, e := range events {
-		if e.Kind == "message" && e.From == "staff" {
-			there[e.Text]++
-			if !slices.Contains(acked, e.Text) {
-				wrong = append(wrong, fmt.Sprintf("%q was never acknowledged", e.Text))
-			}
-		}
-	}
-	for _, text := range acked {
-		if n := there[text]; n != 1 {
-			wrong = append(wrong, fmt.Sprintf("%q was acknowledged and is there %d times", text, n))
-		}
-	}
-	return wrong
-}
-
-func TestCheckAnswers(t *testing.T) {
-	said := func(texts ...string) (out []event) {
-		for _, s := range texts {
-			out = append(out, event{Kind: "message", From: "staff", Text: s})
-		}
-		return out
-	}
-	for name, tc := range map[string]struct {
-		events []event
-		want   int
-	}{
-		"all there":      {said("a", "b"), 0},
-		"lost":           {said("a"), 1},
-		"doubled":        {said("a", "b", "b"), 1},
-		"somebody's own": {append(said("a", "b"), event{Kind: "message", From: "patron", Text: "b"}), 0},
-	} {
-		if got := checkAnswers([]string{"a", "b"}, tc.events); len(got) != tc.want {
-			t.Errorf("%s: checkAnswers = %q, want %d problems", name, got, tc.want)
 		}
 	}
 }

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"regexp"
 	"testing"
+
+	"refdesk/cmd/internal/test/demotest"
 )
 
 func TestStaffListFollowsOnAndOff(t *testing.T) {
@@ -13,8 +15,8 @@ func TestStaffListFollowsOnAndOff(t *testing.T) {
 	r := start(t, 1)
 	waitState := func(want string) {
 		row := regexp.MustCompile(`(?m)^ana .* ` + want + ` `)
-		r.until("ana is listed as "+want, func() error {
-			if out := r.mustRun("staff", "list", "--dir", r.data(0)); !row.MatchString(out) {
+		r.Until("ana is listed as "+want, func() error {
+			if out := r.mustRun("staff", "list", "--dir", r.DataDir(0)); !row.MatchString(out) {
 				return fmt.Errorf("got %s", out)
 			}
 			return nil
@@ -22,7 +24,7 @@ func TestStaffListFollowsOnAndOff(t *testing.T) {
 	}
 
 	bot := "desk@" + r.ChatDomain
-	ana := connectStaff(t, r, "ana", 0)
+	ana := demotest.ConnectStaff(t, r.Demo, "ana", 0)
 	waitState("available")
 
 	ana.Say(bot, "!off")

@@ -28,7 +28,7 @@ func TestAnonymousClientsCannotBlockOthers(t *testing.T) {
 		for range 20 {
 			c := newWebClientAt(t, staffNetwork) // a browser that nobody knows
 			begin := time.Now()
-			c.signIn(r.Nodes[0], r.operator(t, "ana"))
+			c.signIn(r.Nodes[0], r.Operator(t, "ana"))
 			took = append(took, time.Since(begin))
 		}
 		slices.Sort(took)
@@ -63,7 +63,7 @@ func TestAnonymousClientsCannotBlockOthers(t *testing.T) {
 		})
 	}
 	busy := signIns()
-	newWriter(t, r.desk, "ben", "", 0).signIn(t)
+	newWriter(t, r.Desk, "ben", "", 0).signIn(t)
 	guesses.Wait()
 	close(refused)
 	late := 0

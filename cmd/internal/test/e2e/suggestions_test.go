@@ -15,10 +15,10 @@ import (
 func checkSampleSuggestions(t *testing.T, r *runningDemo) {
 	t.Helper()
 	lead := newWebClient(t)
-	lead.signIn(r.Nodes[0], r.operator(t, "lena"))
+	lead.signIn(r.Nodes[0], r.Operator(t, "lena"))
 	waitForText := func(address, want string) {
 		t.Helper()
-		r.until(address, func() error {
+		r.Until(address, func() error {
 			_, body := lead.do(http.NewRequestWithContext(t.Context(), http.MethodGet, address, nil))
 			if !strings.Contains(string(body), want) {
 				return fmt.Errorf("got %s, want it to contain %q", body, want)

@@ -15,7 +15,7 @@ func TestRenameTagOnCommandLine(t *testing.T) {
 	t.Parallel()
 	r := start(t, 1)
 	lena := newWebClient(t)
-	lena.signIn(r.Nodes[0], r.operator(t, "lena"))
+	lena.signIn(r.Nodes[0], r.Operator(t, "lena"))
 
 	file := filepath.Join(t.TempDir(), "export.csv")
 	questions := "Id,Date,Method,Topic\n1,2017-03-14 10:03,Phone,Overdue\n2,2017-03-16 12:00,Phone,fines\n"

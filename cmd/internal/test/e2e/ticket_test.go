@@ -19,6 +19,7 @@ import (
 	"refdesk/bridge/mail"
 	"refdesk/bridge/mailtest"
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 	"refdesk/gateway/web/webtest"
 	"refdesk/gateway/xmpp/xmpptest"
 )
@@ -59,15 +60,15 @@ func startMailedOn(t *testing.T, nodes int, flags ...string) *mailed {
 
 // got waits until a mailbox holds n mails and returns the newest.
 func (m *mailed) got(name string, n int) *mail.Message {
-	m.t.Helper()
-	testenv.Eventually(m.t, fmt.Sprintf("%s has %d mails", name, n), func() bool { return len(m.box.Mails(name, "")) >= n })
+	m.T.Helper()
+	testenv.Eventually(m.T, fmt.Sprintf("%s has %d mails", name, n), func() bool { return len(m.box.Mails(name, "")) >= n })
 	mails := m.box.Mails(name, "")
 	if len(mails) != n {
-		m.t.Fatalf("%s has %d mails, want %d", name, len(mails), n)
+		m.T.Fatalf("%s has %d mails, want %d", name, len(mails), n)
 	}
 	var newest *mail.Message // by its place in the thread: two may come within a second
 	for _, raw := range mails {
-		got := mail.Parse(m.t.Context(), strings.NewReader(raw))
+		got := mail.Parse(m.T.Context(), strings.NewReader(raw))
 		if newest == nil || len(got.References) >= len(newest.References) {
 			newest = got
 		}
@@ -84,8 +85,8 @@ func TestChatBecomesTicket(t *testing.T) {
 	m := startMailed(t)
 	r := m.runningDemo
 	bot := "desk@" + r.ChatDomain
-	ana := onProfanity{xmpptest.StartProfanity(t, r.login("ana", 0))}
-	ben := onSlixmpp{xmpptest.StartSlixmpp(t, r.login("ben", 0))}
+	ana := onProfanity{xmpptest.StartProfanity(t, r.Login("ana", 0))}
+	ben := onSlixmpp{xmpptest.StartSlixmpp(t, r.Login("ben", 0))}
 	page := startBrowser(t, r.HTTP)
 	page.openWidget()
 	page.ask("Have you the 1921 survey map of Willowmere?")
@@ -98,7 +99,7 @@ func TestChatBecomesTicket(t *testing.T) {
 	chat := "c" + number + "@" + r.ChatDomain
 	ana.waitMessage(chat, "1921 survey map")
 
-	r.until("the FAQs can be searched", func() error {
+	r.Until("the FAQs can be searched", func() error {
 		if !strings.Contains(get(t, r.HTTP+"/faq?q=books+borrow"), "How many books can I borrow?") {
 			return errors.New("not found")
 		}
@@ -143,7 +144,7 @@ func TestChatBecomesTicket(t *testing.T) {
 	ana.waitMessage(bot, "Survey map of 1921")
 
 	staff := startBrowser(t, r.Staff)
-	staff.signIn(r.operator(t, "ana"))
+	staff.signIn(r.Operator(t, "ana"))
 	staff.Do(chromedp.Navigate(r.Staff + "/search?q=" + url.QueryEscape("survey map")))
 	for _, want := range []string{"Chat #" + number, "Ticket #" + ticket} {
 		staff.wait(want+" is found", `[...document.querySelectorAll(".hit h2")].some((h) => h.textContent.includes(`+quote(want)+`))`)
@@ -174,7 +175,7 @@ func TestMissedChat(t *testing.T) {
 	m := startMailed(t, "--set", "clocks.patron_detached=1s", "--set", "clocks.patron_polled=2s", "--set", "clocks.patron_gone=2s")
 	r := m.runningDemo
 	bot := "desk@" + r.ChatDomain
-	listener := xmpptest.StartSendxmpp(t, r.login("lena", 0)) // the desk is open while somebody is there; nobody looks
+	listener := xmpptest.StartSendxmpp(t, r.Login("lena", 0)) // the desk is open while somebody is there; nobody looks
 	page := startBrowser(t, r.HTTP)
 	page.openWidget()
 	page.typeInto("name", "Alice Wren")
@@ -184,7 +185,7 @@ func TestMissedChat(t *testing.T) {
 	page.Do(chromedp.Navigate("about:blank")) // the patron walks away
 	listener.WaitMessage("was missed")
 
-	ana := onProfanity{xmpptest.StartProfanity(t, r.login("ana", 0))} // her shift begins
+	ana := onProfanity{xmpptest.StartProfanity(t, r.Login("ana", 0))} // her shift begins
 	ana.waitMessage(bot, "1 missed chat needs an email reply")
 	ana.Say(bot, "tickets")
 	ticket := lastMatch(t, regexp.MustCompile(`!(\d+) Alice Wren`), ana.waitMessage(bot, "Unassigned"))
@@ -204,7 +205,7 @@ func TestAnswerAfterThePatronLeft(t *testing.T) {
 		"--set", "clocks.mail_hold=8s") // both messages go in one mail
 	r := m.runningDemo
 	bot := "desk@" + r.ChatDomain
-	ana := onProfanity{xmpptest.StartProfanity(t, r.login("ana", 0))}
+	ana := onProfanity{xmpptest.StartProfanity(t, r.Login("ana", 0))}
 	page := startBrowser(t, r.HTTP)
 	page.openWidget()
 	page.typeInto("name", "Alice Wren")
@@ -233,7 +234,7 @@ func TestChatOnTheBoard(t *testing.T) {
 	t.Parallel()
 	r := start(t, 1, "--set", "clocks.mail_hold=1s")
 	staff := startBrowser(t, r.Staff)
-	staff.signIn(r.operator(t, "ben"))
+	staff.signIn(r.Operator(t, "ben"))
 	staff.Do(chromedp.Navigate(r.Staff + "/board"))
 	staff.wait("the board can start", `$("start") && $("start").offsetParent`)
 	staff.click(`$("start")`)
@@ -241,15 +242,15 @@ func TestChatOnTheBoard(t *testing.T) {
 
 	page := startBrowser(t, r.HTTP)
 	page.openWidget()
-	page.ask("Where do I return a book? " + manyScripts)
+	page.ask("Where do I return a book? " + demotest.ManyScripts)
 	staff.wait("the board rings", `document.querySelector("[accesskey=t]")`)
 	staff.click(`document.querySelector("[accesskey=t]")`)
 	page.waitPhase("talking")
 	staff.wait("the question is read", `$("pane-lines").textContent.includes("Where do I return a book?")`)
-	staff.sayOnBoard("At the desk by the door. " + manyScripts)
-	page.waitStaffMessage("At the desk by the door. " + manyScripts)
-	page.say("Thanks! " + manyScripts)
-	staff.wait("the thanks are read", `$("pane-lines").textContent.includes(`+quote("Thanks! "+manyScripts)+`)`)
+	staff.sayOnBoard("At the desk by the door. " + demotest.ManyScripts)
+	page.waitStaffMessage("At the desk by the door. " + demotest.ManyScripts)
+	page.say("Thanks! " + demotest.ManyScripts)
+	staff.wait("the thanks are read", `$("pane-lines").textContent.includes(`+quote("Thanks! "+demotest.ManyScripts)+`)`)
 	staff.sayOnBoard("!note came in a hurry")
 	staff.wait("the note is there", `$("pane-lines").textContent.includes("came in a hurry")`)
 	staff.sayOnBoard("!close other")
@@ -268,7 +269,7 @@ func TestChatOnTheBoard(t *testing.T) {
 }
 
 // signIn fills in the form of the staff pages.
-func (b *browser) signIn(o operator) {
+func (b *browser) signIn(o demotest.Operator) {
 	b.t.Helper()
 	account, _, _ := strings.Cut(o.JID, "@")
 	b.typeInto("username", account)
@@ -292,18 +293,6 @@ func (b *browser) sayOnBoard(text string) {
 	b.typeInto("pane-text", text)
 	b.click(`$("pane-form").querySelector("button[type=submit]")`)
 	b.wait("the box is empty again", `$("pane-text").value === ""`)
-}
-
-// operator returns the demo's staff member with the given username.
-func (d desk) operator(t testing.TB, account string) operator {
-	t.Helper()
-	for _, o := range d.Operators {
-		if strings.HasPrefix(o.JID, account+"@") {
-			return o
-		}
-	}
-	t.Fatalf("the demo has no operator %s", account)
-	return operator{}
 }
 
 // numberIn returns the chat's number in a ring.

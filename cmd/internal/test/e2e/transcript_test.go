@@ -14,6 +14,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 var (
@@ -27,25 +28,25 @@ func TestTranscriptsByMail(t *testing.T) {
 	testenv.SkipIfShort(t)
 	t.Parallel()
 	r := start(t, 3)
-	phone := newWriter(t, r.desk, "ana", "1", 0)
+	phone := newWriter(t, r.Desk, "ana", "1", 0)
 	phone.signIn(t)
-	r.until("the department is online", func() error { return checkOnline(http.DefaultClient, r.Nodes[0].HTTP) })
-	ask := func(p *patron, node int, email string) int {
-		status, answer, err := p.call(t.Context(), http.MethodPost, r.Nodes[node].HTTP+"/api/v1/chats/"+p.chat+"/transcript", []byte(`{"email":"`+email+`"}`))
+	r.Until("the department is online", func() error { return demotest.CheckOnline(http.DefaultClient, r.Nodes[0].HTTP) })
+	ask := func(p *demotest.Patron, node int, email string) int {
+		status, answer, err := p.Call(t.Context(), http.MethodPost, r.Nodes[node].HTTP+"/api/v1/chats/"+p.Chat+"/transcript", []byte(`{"email":"`+email+`"}`))
 		if err != nil {
 			t.Fatalf("requesting the transcript: %v\n%s", err, answer)
 		}
 		return status
 	}
-	var patrons []*patron
+	var patrons []*demotest.Patron
 	for i, want := range []int{http.StatusNoContent, http.StatusNoContent, http.StatusNoContent, http.StatusTooManyRequests} {
-		p := newPatron([]string{r.Nodes[i%3].HTTP}, 0)
-		if err := p.open(t.Context(), "reference", fmt.Sprintf("Question %d, with a secret", i)); err != nil {
+		p := demotest.NewPatron([]string{r.Nodes[i%3].HTTP}, 0)
+		if err := p.Open(t.Context(), "reference", fmt.Sprintf("Question %d, with a secret", i)); err != nil {
 			t.Fatal(err)
 		}
 		patrons = append(patrons, p)
 		for node := range 3 {
-			r.until("the node knows the chat", func() error { _, err := p.history(t.Context(), r.Nodes[node].HTTP); return err })
+			r.Until("the node knows the chat", func() error { _, err := p.History(t.Context(), r.Nodes[node].HTTP); return err })
 			if got := ask(p, node, "noor@example.org"); got != want {
 				t.Errorf("chat %d at node %d: %d, want %d", i, node, got, want)
 			}
@@ -54,7 +55,7 @@ func TestTranscriptsByMail(t *testing.T) {
 
 	s := newWebClient(t)
 	last := r.Nodes[2]
-	var saved struct{ Admin operator }
+	var saved struct{ Admin demotest.Operator }
 	if data, err := os.ReadFile(filepath.Join(r.Dir, "demo.json")); err != nil {
 		t.Fatal(err)
 	} else if err := json.Unmarshal(data, &saved); err != nil {
@@ -62,7 +63,7 @@ func TestTranscriptsByMail(t *testing.T) {
 	}
 	s.signIn(last, saved.Admin) // others see no mail that belongs to no ticket
 	var rows [][]string
-	r.until("the outbox has three emails", func() error {
+	r.Until("the outbox has three emails", func() error {
 		res, page := s.do(http.NewRequestWithContext(t.Context(), http.MethodGet, nodeURL(last, "staff.localhost", "/outbox"), nil))
 		if rows = transcriptMailRow.FindAllStringSubmatch(string(page), -1); len(rows) != 3 {
 			return fmt.Errorf("%s, %d emails", res.Status, len(rows))
@@ -81,16 +82,16 @@ func TestTranscriptsByMail(t *testing.T) {
 	}
 
 	awaitLink := func(email, want string) {
-		r.until("the request is accepted", func() error {
+		r.Until("the request is accepted", func() error {
 			if status := ask(patrons[0], 1, email); status != http.StatusNoContent {
 				return fmt.Errorf("got %d, want 204", status)
 			}
 			return nil
 		})
-		r.kill(2)
-		r.restart(2)
+		r.Kill(2)
+		r.Restart(2)
 		for node := range 3 {
-			r.until("the link's page says "+want, func() error {
+			r.Until("the link's page says "+want, func() error {
 				if status, page := r.fetch(t, node, link); !strings.Contains(page, want) {
 					return fmt.Errorf("node %d: %d %s", node, status, page)
 				}

@@ -20,6 +20,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
@@ -31,26 +32,26 @@ func TestFilesOfXMPPClients(t *testing.T) {
 	testenv.Integration(t)
 	t.Parallel()
 	r := start(t, 3)
-	ben := onSlixmpp{xmpptest.StartSlixmpp(t, r.login("ben", 0))}
+	ben := onSlixmpp{xmpptest.StartSlixmpp(t, r.Login("ben", 0))}
 	bot := "desk@" + r.ChatDomain
-	ida := newPatron([]string{r.Nodes[1].HTTP}, 0)
-	r.until("somebody is there", func() error { return ida.open(t.Context(), "reference", "Have you the form?") })
-	ben.waitMessage(bot, xmpptest.Ring(ida.chat))
-	ben.Say(bot, ida.chat)
-	chat := "c" + ida.chat + "@" + r.ChatDomain
+	ida := demotest.NewPatron([]string{r.Nodes[1].HTTP}, 0)
+	r.Until("somebody is there", func() error { return ida.Open(t.Context(), "reference", "Have you the form?") })
+	ben.waitMessage(bot, xmpptest.Ring(ida.Chat))
+	ben.Say(bot, ida.Chat)
+	chat := "c" + ida.Chat + "@" + r.ChatDomain
 	ben.waitMessage(chat, "Have you the form?")
 
 	form := filepath.Join(t.TempDir(), "form.txt")
 	if err := os.WriteFile(form, []byte("Name: …\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	phone := r.login("ben", 1)
+	phone := r.Login("ben", 1)
 	phone.Proxy = proxyTo(t, r.Nodes[2].HTTPS)
 	xmpptest.SendFile(t, phone, form, chat)
 	r.hasFile(ida, "form.txt", "Name: …\n")
 
-	address := "/api/v1/chats/" + ida.chat + "/files"
-	if status, answer := r.sendFile(t, 1, ida.nodes[0]+address, ida.opening["token"], "filled in.txt", "Name: Ida\n"); status != http.StatusCreated {
+	address := "/api/v1/chats/" + ida.Chat + "/files"
+	if status, answer := r.sendFile(t, 1, ida.Nodes[0]+address, ida.Opening["token"], "filled in.txt", "Name: Ida\n"); status != http.StatusCreated {
 		t.Fatalf("the patron's file: %d %s", status, answer)
 	}
 	ben.waitMessage(chat, "File: filled in.txt (10 bytes)")
@@ -78,7 +79,7 @@ func TestXMPPFileInTicketIsErasedWithPatron(t *testing.T) {
 	testenv.Integration(t)
 	t.Parallel()
 	r := start(t, 1)
-	ben := onSlixmpp{xmpptest.StartSlixmpp(t, r.login("ben", 0))}
+	ben := onSlixmpp{xmpptest.StartSlixmpp(t, r.Login("ben", 0))}
 	bot := "desk@" + r.ChatDomain
 	ben.Say(bot, "ticket #reference ida@patron.test Your form")
 	number := lastMatch(t, ticketNumber, ben.waitMessage(bot, "You have created ticket"))
@@ -88,7 +89,7 @@ func TestXMPPFileInTicketIsErasedWithPatron(t *testing.T) {
 	if err := os.WriteFile(form, []byte("Name: Ida\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	phone := r.login("ben", 0)
+	phone := r.Login("ben", 0)
 	phone.Proxy = proxyTo(t, r.HTTPS)
 	xmpptest.SendFile(t, phone, form, thread)
 	ben.Wait("the end of the uploader's session", func(e xmpptest.Event) bool { return e.Type == "unavailable" && strings.Contains(e.JID, "sendxmpp") })
@@ -146,11 +147,11 @@ func proxyTo(t *testing.T, server string) string {
 }
 
 // hasFile waits until a patron has a file, and reads it at every node.
-func (r *runningDemo) hasFile(p *patron, name, content string) {
-	r.t.Helper()
+func (r *runningDemo) hasFile(p *demotest.Patron, name, content string) {
+	r.T.Helper()
 	var file string
-	r.until("the patron has "+name, func() error {
-		_, answer, err := p.call(r.t.Context(), http.MethodGet, p.nodes[0]+"/api/v1/chats/"+p.chat+"/events?after=0", nil)
+	r.Until("the patron has "+name, func() error {
+		_, answer, err := p.Call(r.T.Context(), http.MethodGet, p.Nodes[0]+"/api/v1/chats/"+p.Chat+"/events?after=0", nil)
 		if err != nil {
 			return err
 		}
@@ -169,8 +170,8 @@ func (r *runningDemo) hasFile(p *patron, name, content string) {
 		return fmt.Errorf("it has %s", answer[max(0, len(answer)-300):])
 	})
 	for i := range r.Nodes {
-		if status, body := r.fetch(r.t, i, file); status != http.StatusOK || body != content {
-			r.t.Errorf("%s at node %d: %d %q", file, i, status, body)
+		if status, body := r.fetch(r.T, i, file); status != http.StatusOK || body != content {
+			r.T.Errorf("%s at node %d: %d %q", file, i, status, body)
 		}
 	}
 }

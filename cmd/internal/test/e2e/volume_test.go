@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // newMountPoint returns a directory that looks like the root of an ext4 file system.
@@ -26,7 +27,7 @@ func newMountPoint(t *testing.T, others ...string) string {
 // assertExit runs refdesk, and checks its exit code and a part of its output.
 func assertExit(t *testing.T, wantCode int, want string, args ...string) {
 	t.Helper()
-	if code, out, errs := refdesk(t, args...); code != wantCode || !strings.Contains(out+errs, want) {
+	if code, out, errs := demotest.Run(t, args...); code != wantCode || !strings.Contains(out+errs, want) {
 		t.Errorf("%s: got exit %d and %q, want %d and %q", args[0], code, out+errs, wantCode, want)
 	}
 }

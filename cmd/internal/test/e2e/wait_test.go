@@ -5,7 +5,6 @@ package e2e
 import (
 	"errors"
 	"net/http"
-	"time"
 
 	"refdesk/cluster/lib/testenv"
 )
@@ -14,9 +13,6 @@ var (
 	timeout = testenv.Timeout
 	poll    = testenv.Poll
 )
-
-// attempt is how long a client waits for one answer before it asks again or elsewhere.
-const attempt = 10 * time.Second
 
 // readyAt waits until the node at an HTTP address is ready.
 func readyAt(address string) error {

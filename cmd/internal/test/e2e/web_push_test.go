@@ -21,6 +21,7 @@ import (
 	domain "refdesk/cluster/desk"
 	"refdesk/cluster/lib/testenv"
 	"refdesk/cmd/internal/ctl"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // webPushIP is a documentation address (RFC 5737), because Web Push never goes to private ones. It
@@ -85,7 +86,7 @@ const (
 // newWebPushRig returns a desk made by refdesk init, and the subscribed browser of Ana, who is on shift.
 func newWebPushRig(t *testing.T, program string) (*pushRig, *webClient) {
 	const password = "seven herons on the weir"
-	g := &pushRig{rig: &rig{t: t, program: program, client: &http.Client{Timeout: attempt}}}
+	g := &pushRig{rig: &rig{t: t, program: program, client: &http.Client{Timeout: demotest.AttemptTimeout}}}
 	home := filepath.Join(t.TempDir(), "n0")
 	g.mustRun("init", home, "--access", "local")
 	g.serveFrom(home, addressAt(8080))
@@ -114,7 +115,7 @@ func newWebPushRig(t *testing.T, program string) (*pushRig, *webClient) {
 		"auth":     {base64.RawURLEncoding.EncodeToString(make([]byte, 16))},
 	}
 	ana := newWebClient(t)
-	ana.signIn(node{HTTP: webPushPatronURL}, operator{JID: "ana", WebPassword: password})
+	ana.signIn(demotest.Node{HTTP: webPushPatronURL}, demotest.Operator{JID: "ana", WebPassword: password})
 	testenv.Eventually(t, "the browser is subscribed", func() bool {
 		return post(t.Context(), ana.client, webPushStaffURL+"/devices/push", subscription) == http.StatusNoContent
 	})
@@ -145,7 +146,7 @@ func TestWebPushKeepsChatOpen(t *testing.T) {
 	g.ensureRunning(0)
 	awaitChatOpen(true)
 
-	if err := newPatron([]string{webPushPatronURL}, 0).open(t.Context(), "maps", "Where is the atlas?"); err != nil {
+	if err := demotest.NewPatron([]string{webPushPatronURL}, 0).Open(t.Context(), "maps", "Where is the atlas?"); err != nil {
 		t.Fatal(err)
 	}
 	testenv.Eventually(t, "the ring has reached the push service", func() bool { return received.Load() > 0 })

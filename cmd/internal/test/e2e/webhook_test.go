@@ -78,7 +78,7 @@ func TestWebhookSurvivesFailover(t *testing.T) {
 		handle(w, r)
 	}))
 	defer srv.Close()
-	secret := regexp.MustCompile(`whsec_\S+`).FindString(r.mustRun("webhook", "add", "--dir", r.data(0), "--events", "ticket.opened", srv.URL))
+	secret := regexp.MustCompile(`whsec_\S+`).FindString(r.mustRun("webhook", "add", "--dir", r.DataDir(0), "--events", "ticket.opened", srv.URL))
 	key, err := standardwebhooks.NewWebhook(secret)
 	if err != nil || secret == "" {
 		t.Fatalf("the secret %q: %v", secret, err)
@@ -91,11 +91,11 @@ func TestWebhookSurvivesFailover(t *testing.T) {
 	dead := -1
 	for i := range questions {
 		if i == questions/2 {
-			dead = r.leader()
-			r.kill(dead)
+			dead = r.Leader()
+			r.Kill(dead)
 		}
 		body := fmt.Appendf(nil, `{"id":"q-%d","department":"reference","question":"Question %d","email":"p%d@patron.example"}`, i, i, i)
-		r.until("a question is taken", func() error {
+		r.Until("a question is taken", func() error {
 			for n, node := range r.Nodes {
 				if n == dead {
 					continue
@@ -115,7 +115,7 @@ func TestWebhookSurvivesFailover(t *testing.T) {
 			return fmt.Errorf("no node has taken question %d", i)
 		})
 	}
-	r.until("the webhook is told of all tickets", func() error { return x.missing(tickets) })
+	r.Until("the webhook is told of all tickets", func() error { return x.missing(tickets) })
 	if len(x.wrong) > 0 {
 		t.Errorf("%d messages can't be trusted, such as %s", len(x.wrong), x.wrong[0])
 	}

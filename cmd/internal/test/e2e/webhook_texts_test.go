@@ -17,6 +17,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // goldenWebhookTexts has the texts that JSON webhooks get. Programs parse them, so they must not change.
@@ -47,17 +48,17 @@ func webhookTexts(t *testing.T, r *runningDemo) (program, channel []string) {
 	}))
 	defer srv.Close()
 
-	r.mustRun("dept", "field", "reference", "card", "--pre-chat", "--dir", r.data(0))
+	r.mustRun("dept", "field", "reference", "card", "--pre-chat", "--dir", r.DataDir(0))
 	for _, kind := range []string{"webhook", "slack"} {
 		r.mustRun("webhook", "add", srv.URL+"/"+kind, "--id", kind, "--kind", kind, "--text", "--events", "ticket.opened,chat.waiting",
-			"--dir", r.data(0))
+			"--dir", r.DataDir(0))
 	}
 
 	base := r.Nodes[0].HTTP
-	operator := newWriter(t, r.desk, "ana", "1", 0)
+	operator := newWriter(t, r.Desk, "ana", "1", 0)
 	operator.signIn(t)
 	defer operator.close()
-	r.until("the department is online", func() error { return checkOnline(http.DefaultClient, base) })
+	r.Until("the department is online", func() error { return demotest.CheckOnline(http.DefaultClient, base) })
 
 	const shared = `"department":"reference","email":"ida@patron.test","fields":{"card":"secret","Course":"Art"},"page_fields":{"Shelf":"B2"}}`
 	for _, request := range [][3]string{
@@ -72,7 +73,7 @@ func webhookTexts(t *testing.T, r *runningDemo) (program, channel []string) {
 		resp.Body.Close()
 	}
 
-	r.until("both webhooks have three events", func() error {
+	r.Until("both webhooks have three events", func() error {
 		mu.Lock()
 		defer mu.Unlock()
 		if len(program) < 3 || len(channel) < 3 {

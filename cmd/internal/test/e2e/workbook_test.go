@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // A small workbook that expands to a huge amount of text is rejected, and a normal one is imported.
@@ -34,7 +35,7 @@ func TestWorkbookThatGrows(t *testing.T) {
 		if err := writeWorkbook(file, tc.rows, "Toner", strings.Repeat("x", tc.long)); err != nil {
 			t.Fatal(err)
 		}
-		if code, out, errs := refdesk(t, "replies", "import", file, "--dir", data); code != tc.code || !strings.Contains(out+errs, tc.want) {
+		if code, out, errs := demotest.Run(t, "replies", "import", file, "--dir", data); code != tc.code || !strings.Contains(out+errs, tc.want) {
 			t.Errorf("%s: exit %d, %s%s", name, code, out, errs)
 		}
 	}

@@ -20,7 +20,7 @@ func TestTimedOutChatIsTriaged(t *testing.T) {
 	// Only the last stage of the timeout is shortened, which !still starts.
 	r := start(t, 1, "--set", "clocks.silent_ended=601s")
 	bot := "desk@" + r.ChatDomain
-	ana := onProfanity{xmpptest.StartProfanity(t, r.login("ana", 0))}
+	ana := onProfanity{xmpptest.StartProfanity(t, r.Login("ana", 0))}
 	page := startBrowser(t, r.HTTP)
 	page.openWidget()
 	page.ask("My module is missing from Moodle")
@@ -61,7 +61,7 @@ func TestTimedOutChatIsTriaged(t *testing.T) {
 	ana.waitMessage(thread, "Sending")
 
 	staff := startBrowser(t, r.Staff)
-	staff.signIn(r.operator(t, "ben"))
+	staff.signIn(r.Operator(t, "ben"))
 	staff.Do(chromedp.Navigate(r.Staff + "/tickets?whose=nobody&department=digital"))
 	staff.wait("the ticket waits for the other team", `document.querySelector("main").textContent.includes("Moodle")`)
 }

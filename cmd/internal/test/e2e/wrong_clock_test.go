@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // restartWithClock restarts the only node with a system clock that is ahead of the real one.
@@ -70,5 +71,5 @@ func TestDeskSurvivesWrongClock(t *testing.T) {
 	if log := g.mustRun("audit", "--dir", dir); !strings.Contains(log, "clock set back") {
 		t.Errorf("the audit log lacks the rewind: %s", log)
 	}
-	assertVerifies(t, "--dir", dir)
+	demotest.AssertVerifies(t, "--dir", dir)
 }

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // A person of the same name in the directory learns nothing of a missed chat, and its patron
@@ -20,8 +21,8 @@ func TestWrongPersonKeepsUsernameConflictsApart(t *testing.T) {
 	testenv.SkipIfShort(t)
 	t.Parallel()
 	r := start(t, 1)
-	newWriter(t, r.desk, "ana", "1", 0).signIn(t)
-	r.until("the department is online", func() error { return checkOnline(http.DefaultClient, r.Nodes[0].HTTP) })
+	newWriter(t, r.Desk, "ana", "1", 0).signIn(t)
+	r.Until("the department is online", func() error { return demotest.CheckOnline(http.DefaultClient, r.Nodes[0].HTTP) })
 
 	list := filepath.Join(t.TempDir(), "patrons.csv")
 	if err := os.WriteFile(list, []byte("Name,Email\nMia Moss,mia1@patron.test\nMia Moss,mia2@patron.test\n"), 0o600); err != nil {
@@ -30,13 +31,13 @@ func TestWrongPersonKeepsUsernameConflictsApart(t *testing.T) {
 	runOnFirstNode(t, r, "patrons", "import", list)
 
 	mia := r.ask("Mia Moss", "", "Anything on bankruptcy?")
-	chatURL := r.HTTP + "/api/v1/chats/" + mia.chat
-	if status, body, err := mia.call(t.Context(), http.MethodPost, chatURL+"/leave", []byte("{}")); err != nil || status >= 300 {
+	chatURL := r.HTTP + "/api/v1/chats/" + mia.Chat
+	if status, body, err := mia.Call(t.Context(), http.MethodPost, chatURL+"/leave", []byte("{}")); err != nil || status >= 300 {
 		t.Fatalf("leave: got %d %s, %v; want success", status, body, err)
 	}
 
 	lena := newWebClient(t)
-	lena.signIn(r.Nodes[0], r.operator(t, "lena"))
+	lena.signIn(r.Nodes[0], r.Operator(t, "lena"))
 	url := func(path string) string { return nodeURL(r.Nodes[0], "staff.localhost", path) }
 	lena.send(url("/missed/1/reach"), "", nil, "name", "Mia Moss", "email", "mia1@patron.test")
 	waitForStaffPage(r, lena, "/tickets/2", "Wrong person", "/chats/1")
@@ -59,7 +60,7 @@ func TestWrongPersonKeepsUsernameConflictsApart(t *testing.T) {
 	}
 
 	lena.send(url("/missed/1/ticket"), "", nil, "email", "mia2@patron.test")
-	_, status, err := mia.call(t.Context(), http.MethodGet, chatURL, nil)
+	_, status, err := mia.Call(t.Context(), http.MethodGet, chatURL, nil)
 	if !strings.Contains(string(status), `"ticket":4`) || strings.Contains(string(status), "patron.test") {
 		t.Errorf("status = %s, %v; want a ticket without the directory's address", status, err)
 	}

@@ -8,12 +8,13 @@ import (
 	"net/http"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // addAPIKey creates the key for callAPI.
 func (d *filledDesk) addAPIKey() {
 	d.b.Helper()
-	out, err := testenv.CommandContext(d.b.Context(), binary(d.b),
+	out, err := testenv.CommandContext(d.b.Context(), demotest.Binary(d.b),
 		"api-key", "add", "bench", "--scopes", "chats:read,tickets:read,text:read", "--json", "--dir", d.data()).Output()
 	if err != nil {
 		d.b.Fatalf("refdesk api-key add: %v", err)

@@ -13,6 +13,7 @@ import (
 
 	"refdesk/cluster/lib/testenv"
 	"refdesk/cmd/internal/test/compat"
+	"refdesk/cmd/internal/test/demotest"
 )
 
 // BenchmarkYearsJobs compares the node's CPU time and peak memory with the last release's, for a large
@@ -32,7 +33,7 @@ func BenchmarkYearsJobs(b *testing.B) {
 		}
 		benchmarkJobs(b, program, file)
 	})
-	b.Run("current", func(b *testing.B) { benchmarkJobs(b, binary(b), file) })
+	b.Run("current", func(b *testing.B) { benchmarkJobs(b, demotest.Binary(b), file) })
 }
 
 func benchmarkJobs(b *testing.B, program, file string) {

@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/demotest"
 	"refdesk/gateway/web/webtest"
 )
 
@@ -26,7 +27,7 @@ type filledDesk struct {
 	b      *testing.B
 	chats  int
 	admin  *webClient
-	patron *patron
+	patron *demotest.Patron
 	apiKey string
 }
 
@@ -53,17 +54,17 @@ func newFilledDesk(b *testing.B, chats int) *filledDesk {
 		}
 		d.command(append(x.args, "--dir", d.data(), name)...)
 	}
-	newWriter(b, d.desk, "ana", "1", 0).signIn(b)
-	d.until("the department is online", func() error { return checkOnline(http.DefaultClient, d.Nodes[0].HTTP) })
-	d.patron = newPatron([]string{d.Nodes[0].HTTP}, 0)
-	if err := d.patron.open(b.Context(), "digital", "Is anybody there?"); err != nil {
+	newWriter(b, d.Desk, "ana", "1", 0).signIn(b)
+	d.Until("the department is online", func() error { return demotest.CheckOnline(http.DefaultClient, d.Nodes[0].HTTP) })
+	d.patron = demotest.NewPatron([]string{d.Nodes[0].HTTP}, 0)
+	if err := d.patron.Open(b.Context(), "digital", "Is anybody there?"); err != nil {
 		b.Fatal(err)
 	}
 	return d
 }
 
 func (d *filledDesk) signInAdmin() {
-	var saved struct{ Admin operator }
+	var saved struct{ Admin demotest.Operator }
 	if data, err := os.ReadFile(filepath.Join(d.Dir, "demo.json")); err != nil {
 		d.b.Fatal(err)
 	} else if err := json.Unmarshal(data, &saved); err != nil {
@@ -85,7 +86,7 @@ func (d *filledDesk) page(path string) []byte {
 // command runs refdesk to its end, however long it takes.
 func (d *filledDesk) command(args ...string) {
 	d.b.Helper()
-	cmd := testenv.CommandContext(d.b.Context(), d.program, args...)
+	cmd := testenv.CommandContext(d.b.Context(), d.Program, args...)
 	cmd.Stdin = strings.NewReader("yes\n") // an erasure asks
 	if out, err := cmd.CombinedOutput(); err != nil {
 		d.b.Fatalf("refdesk %s: %v\n%s", strings.Join(args, " "), err, out)
@@ -119,7 +120,7 @@ func (d *filledDesk) longestWait(work func()) (longest time.Duration) {
 		defer close(done)
 		for ctx.Err() == nil {
 			began := time.Now()
-			if err := d.patron.post(d.b.Context(), "Hello?"); err != nil {
+			if err := d.patron.Post(d.b.Context(), "Hello?"); err != nil {
 				done <- err
 				return
 			}
@@ -205,8 +206,8 @@ func BenchmarkYears(b *testing.B) {
 	waits("erasure", func() { tenfold.command("erase", "--person", "mia7@patron.example", "--dir", tenfold.data()) })
 	oldest, newest := tenfold.asked(0), tenfold.asked(tenfold.chats-1)
 	tenfold.keepNames(1)
-	tenfold.kill(0) // who begins to lead looks soon for what is over, and then every hour
-	tenfold.restart(0)
+	tenfold.Kill(0) // who begins to lead looks soon for what is over, and then every hour
+	tenfold.Restart(0)
 	for tenfold.names(oldest) {
 		time.Sleep(100 * time.Millisecond) // between two looks
 	}

@@ -48,7 +48,7 @@ func testOnly() []string {
 		"gateway/web/webtest", "gateway/xmpp/xmpptest", "bridge/mailtest", "cmd/internal/node/nodetest",
 		"gateway/web/internal/olddesktest", "gateway/web/internal/openapitest",
 		"gateway/web/staff/internal/stafftest", "cmd/internal/test/desksim",
-		"cluster/desk/internal/ruletest",
+		"cluster/desk/internal/ruletest", "cmd/internal/test/demotest", "gateway/xmpp/xmpptest/converse",
 	}
 }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package xmpptest
+// Package converse drives the XMPP client Converse.js in tests. It is apart from xmpptest, so that the
+// tests which use that package need not compile a browser driver.
+package converse
 
 import (
 	"context"
@@ -10,6 +12,7 @@ import (
 	"net"
 	"net/http"
 	"net/http/httptest"
+	"os"
 	"path/filepath"
 	"testing"
 
@@ -18,16 +21,17 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"refdesk/gateway/web/webtest"
+	"refdesk/gateway/xmpp/xmpptest"
 )
 
-// Converse drives a signed-in Converse.js in Chromium.
-type Converse struct {
+// Client drives a signed-in Converse.js in Chromium.
+type Client struct {
 	*webtest.Browser
 	tb testing.TB
 }
 
-// conversePage signs in automatically and exposes the client's state as window.staff.
-const conversePage = `<!doctype html>
+// pageTemplate signs in automatically and exposes the client's state as window.staff.
+const pageTemplate = `<!doctype html>
 <meta charset="utf-8"><title>Staff</title>
 <link rel="stylesheet" href="converse.min.css">
 
@@ -48,25 +52,27 @@ converse.initialize({
 </script>
 `
 
-// StartConverse signs in over a WebSocket. login.Addr is the desk's HTTP listener, which Chromium
+// Start signs in over a WebSocket. login.Addr is the desk's HTTP listener, which Chromium
 // considers secure on this machine. The page is at login.Site. It stops when the test ends.
-func StartConverse(tb testing.TB, login Login) *Converse {
+func Start(tb testing.TB, login xmpptest.Login) *Client {
 	tb.Helper()
-	dist := filepath.Join(webtest.Root(tb), npmDir, "node_modules/converse.js/dist")
-	requireInstalled(tb, "converse.js", exists(dist))
+	dist := xmpptest.NodeModule(tb, "converse.js/dist")
 
-	socketURL := "ws://" + login.namedAddr(tb) + "/xmpp-websocket"
-	page := fmt.Sprintf(conversePage, toJSON(tb, login.JID), toJSON(tb, login.Password), toJSON(tb, socketURL))
+	socketURL := "ws://" + login.NamedAddr(tb) + "/xmpp-websocket"
+	page := fmt.Sprintf(pageTemplate, xmpptest.ToJSON(tb, login.JID), xmpptest.ToJSON(tb, login.Password), xmpptest.ToJSON(tb, socketURL))
 	mux := http.NewServeMux()
 	mux.Handle("/", http.FileServer(http.Dir(dist)))
 	mux.HandleFunc("/staff", func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, page) })
 
 	l, err := net.Listen("tcp", login.Site)
-	check(tb, err)
+	if err != nil {
+		tb.Fatal(err)
+	}
+
 	site := &httptest.Server{Listener: l, Config: &http.Server{Handler: mux}}
 	site.Start()
 	tb.Cleanup(site.Close)
-	c := &Converse{webtest.Start(tb), tb}
+	c := &Client{webtest.Start(tb), tb}
 
 	tb.Cleanup(func() {
 		if tb.Failed() {
@@ -91,9 +97,9 @@ func StartConverse(tb testing.TB, login Login) *Converse {
 
 // evalJS calls a JavaScript function with one argument, as a user's click would, and returns the
 // result of its promise.
-func evalJS[T any](c *Converse, function string, arg any) T {
+func evalJS[T any](c *Client, function string, arg any) T {
 	c.tb.Helper()
-	got, err := chromedp.Run(c.Ctx, chromedp.Evaluate[T]("("+function+")("+toJSON(c.tb, arg)+")", chromedp.EvalAwaitPromise))
+	got, err := chromedp.Run(c.Ctx, chromedp.Evaluate[T]("("+function+")("+xmpptest.ToJSON(c.tb, arg)+")", chromedp.EvalAwaitPromise))
 	if err != nil {
 		c.tb.Fatalf("Converse: %v", err)
 	}
@@ -101,29 +107,34 @@ func evalJS[T any](c *Converse, function string, arg any) T {
 }
 
 // Say sends one message to a bare JID.
-func (c *Converse) Say(jid, text string) {
+func (c *Client) Say(jid, text string) {
 	c.tb.Helper()
 	evalJS[bool](c, `async ([jid, body]) => { const chat = await staff.api.chats.open(jid, {}, true); await chat.sendMessage({ body }); return true; }`, []string{jid, text})
 }
 
 // Join joins a room.
-func (c *Converse) Join(room, nick string) {
+func (c *Client) Join(room, nick string) {
 	c.tb.Helper()
 	evalJS[bool](c, `async ([room, nick]) => { await staff.api.rooms.open(room, { nick }, true); return true; }`, []string{room, nick})
 }
 
 // SendFile sends a file to a bare JID.
-func (c *Converse) SendFile(jid, path string) {
+func (c *Client) SendFile(jid, path string) {
 	c.tb.Helper()
+	content, err := os.ReadFile(path)
+	if err != nil {
+		c.tb.Fatal(err)
+	}
+
 	evalJS[bool](c, `async ([jid, name, content]) => {
 		const file = new File([Uint8Array.from(atob(content), (c) => c.charCodeAt(0))], name, { type: "text/plain" });
 		(await staff.api.chats.open(jid, {}, true)).sendFiles([file]);
 		return true;
-	}`, []string{jid, filepath.Base(path), base64.StdEncoding.EncodeToString([]byte(readFile(c.tb, path)))})
+	}`, []string{jid, filepath.Base(path), base64.StdEncoding.EncodeToString(content)})
 }
 
 // Received returns the messages from a bare JID.
-func (c *Converse) Received(jid string) []string {
+func (c *Client) Received(jid string) []string {
 	c.tb.Helper()
 	return evalJS[[]string](c, `(jid) => (staff.state.chatboxes.get(jid)?.messages ?? []).filter((m) => m.get("sender") === "them" && m.get("body")).map((m) => m.get("body"))`, jid)
 }
