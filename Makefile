@@ -65,7 +65,6 @@ endef
 expand_home = $(patsubst ~/%,$(HOME)/%,$(1))
 
 GO       := $(firstword $(shell command -v go 2>/dev/null) $(wildcard /usr/local/go/bin/go) go)
-TOOL     := $(GO) tool -modfile=.tools/go.mod
 FUZZTIME ?= 10s
 HISTORIES ?= 20000
 SEED     ?= 0
@@ -91,6 +90,9 @@ export CGO_ENABLED := 0
 export GOFLAGS     := $(shell $(GO) env GOFLAGS 2>/dev/null) -trimpath -gcflags=all=-dwarf=false
 export PATH        := $(if $(shell command -v go),,/usr/local/go/bin:)$(PATH)
 
+# Runs a tool of .tools/go.mod. `go tool` would ignore the settings above, and compile the standard library again.
+TOOL := $(GO) run -modfile=.tools/go.mod
+
 # Stripping leaves stack traces and profiles intact. It also halves the time to link a test.
 STRIP   := -ldflags=-s
 RELEASE := $(GO) build -buildvcs=auto $(STRIP)
@@ -114,7 +116,7 @@ export REFDESK_INTEGRATION := 1
 TEST_TAGS ?= quick
 
 # go vet is left to `make lint`.
-GOTESTSUM := $(TOOL) gotestsum --format pkgname --format-hide-empty-pkg
+GOTESTSUM := $(TOOL) gotest.tools/gotestsum --format pkgname --format-hide-empty-pkg
 TESTFLAGS := -vet=off $(STRIP) -p $(PARALLEL) -parallel $(PARALLEL) -shuffle=on -timeout $(TEST_TIMEOUT)
 
 SOURCES := bridge cluster cmd docs gateway search
@@ -216,20 +218,20 @@ test-race: go clients
 
 lint: go
 	$(GO) vet ./...
-	$(TOOL) staticcheck ./...
-	@wrong=$$($(TOOL) gofumpt -l $(SOURCES)) || exit 1; \
+	$(TOOL) honnef.co/go/tools/cmd/staticcheck ./...
+	@wrong=$$($(TOOL) mvdan.cc/gofumpt -l $(SOURCES)) || exit 1; \
 	if [ -n "$$wrong" ]; then echo "not formatted by gofumpt:" >&2; echo "$$wrong" >&2; exit 1; fi
 	.ci/biome
 	.ci/tsc
 
 format: go
-	$(TOOL) gofumpt -w $(SOURCES)
+	$(TOOL) mvdan.cc/gofumpt -w $(SOURCES)
 	.ci/biome --write
 
 # Known vulnerabilities in everything the program contains. If the database can't be reached, this says so, and fails only if CI=true.
 vulns: go
 	@$(GO) build -o bin/refdesk-scanned ./cmd/refdesk
-	@out=$$($(TOOL) govulncheck -db $(VULNDB) -mode binary bin/refdesk-scanned 2>&1); code=$$?; \
+	@out=$$($(TOOL) golang.org/x/vuln/cmd/govulncheck -db $(VULNDB) -mode binary bin/refdesk-scanned 2>&1); code=$$?; \
 	case "$$out" in *"fetching vulnerabilities"*) out="not looked for known vulnerabilities: $(VULNDB) can't be reached"; [ "$$CI" = true ] || code=0;; esac; \
 	echo "$$out"; exit $$code
 

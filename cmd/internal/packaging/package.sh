@@ -20,8 +20,9 @@ for ARCH; do
 	$here/install.sh "$program" /usr "$PWD/dist/files"
 	$here/install.sh "$program" /usr/local "$PWD/dist/files/local"
 	tar -C dist/files/local/usr/local --sort=name --owner=0 --group=0 --numeric-owner -czf "$name.tar.gz" bin lib share
-	for kind in deb rpm; do $TOOL nfpm package -f $here/nfpm.yaml -p $kind -t dist; done
-	$TOOL cyclonedx-gomod bin -json -std -version "v$VERSION" -output dist/files/modules.json "$program"
+	for kind in deb rpm; do $TOOL github.com/goreleaser/nfpm/v2/cmd/nfpm package -f $here/nfpm.yaml -p $kind -t dist; done
+	$TOOL github.com/CycloneDX/cyclonedx-gomod/cmd/cyclonedx-gomod bin -json -std -version "v$VERSION" \
+		-output dist/files/modules.json "$program"
 	jq --slurpfile models search/meaning/models.json --slurpfile npm gateway/web/ui/bundled.json \
 		-f $here/sbom.jq dist/files/modules.json >"$name.cdx.json"
 	rm -r dist/files

@@ -115,10 +115,13 @@ func startCA(t *testing.T, http, https string, accounts map[string]string) (dire
 
 	dir := t.TempDir()
 	addr := testenv.FreeAddr(t)
-	out, err := testenv.CommandContext(t.Context(), "go", "tool", "-modfile=../../../.tools/go.mod", "-n", "pebble").Output()
-	if err != nil {
-		t.Fatal(err)
+	pebble := filepath.Join(dir, "pebble")
+	build := testenv.CommandContext(t.Context(), "go", "build", "-modfile=../../../.tools/go.mod", "-ldflags=-s", "-o", pebble,
+		"github.com/letsencrypt/pebble/v2/cmd/pebble")
+	if out, err := build.CombinedOutput(); err != nil {
+		t.Fatalf("build pebble: %v\n%s", err, out)
 	}
+
 	a, err := clusterca.NewCA("An authority", time.Now())
 	if err != nil {
 		t.Fatal(err)
@@ -147,7 +150,7 @@ func startCA(t *testing.T, http, https string, accounts map[string]string) (dire
 		}
 	}
 	ctx, cancel := context.WithCancel(context.Background())
-	c := testenv.CommandContext(ctx, strings.TrimSpace(string(out)), "-config", filepath.Join(dir, "pebble.json"), "-dnsserver", serveNames(t))
+	c := testenv.CommandContext(ctx, pebble, "-config", filepath.Join(dir, "pebble.json"), "-dnsserver", serveNames(t))
 	c.Env = append(os.Environ(), "PEBBLE_VA_NOSLEEP=1", "PEBBLE_WFE_NONCEREJECT=0")
 	log := &strings.Builder{}
 	c.Stdout = log

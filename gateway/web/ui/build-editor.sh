@@ -7,8 +7,8 @@ set -eu
 sh ../../../.ci/npm-packages
 
 rm -f dist/faqeditor-*.js
-go tool -modfile=../../../.tools/go.mod esbuild src/staff/faqeditor.ts --bundle --minify --charset=utf8 --target=es2022 --format=esm \
-	--legal-comments=none '--entry-names=[name]-[hash]' --outdir=dist --log-level=warning
+go run -modfile=../../../.tools/go.mod github.com/evanw/esbuild/cmd/esbuild src/staff/faqeditor.ts --bundle --minify --charset=utf8 \
+	--target=es2022 --format=esm --legal-comments=none '--entry-names=[name]-[hash]' --outdir=dist --log-level=warning
 
 node --input-type=module >bundled.json <<'END'
 import { readFileSync } from "node:fs";

@@ -34,8 +34,8 @@ func TestScripts(t *testing.T) {
 	}
 
 	bundles := t.TempDir()
-	out, err := testenv.CommandContext(t.Context(), "go", "tool", "-modfile=../../../.tools/go.mod", "esbuild", "src/**/*.test.ts",
-		"--bundle", "--platform=node", "--format=esm", "--sourcemap=inline", "--log-level=warning",
+	out, err := testenv.CommandContext(t.Context(), "go", "run", "-modfile=../../../.tools/go.mod", "github.com/evanw/esbuild/cmd/esbuild",
+		"src/**/*.test.ts", "--bundle", "--platform=node", "--format=esm", "--sourcemap=inline", "--log-level=warning",
 		"--outbase=src", "--outdir="+bundles, "--out-extension:.js=.mjs").CombinedOutput()
 	if err != nil {
 		t.Fatalf("esbuild: %v\n%s", err, out)

@@ -16,15 +16,16 @@
 // help the help centre, form the hosted question form, and shared the common code.
 package ui
 
+//go:generate -command esbuild go run -modfile=../../../.tools/go.mod github.com/evanw/esbuild/cmd/esbuild
 //go:generate sh build-editor.sh
 //go:generate find dist -type f ! -name faqeditor-*.js -delete
-//go:generate go tool -modfile=../../../.tools/go.mod esbuild src/staff/staff.ts src/staff/staff.css src/board/board.ts src/staff/widgetsetup.ts src/staff/department.ts src/staff/team.ts src/ticket/ticket.ts src/ticket/newticket.ts src/staff/rota.ts src/staff/replies.ts src/staff/alertsettings.ts --bundle --minify --charset=utf8 --target=es2022 --format=esm --legal-comments=none --entry-names=[name]-[hash] --outdir=dist --log-level=warning
-//go:generate go tool -modfile=../../../.tools/go.mod esbuild src/chat/chat.ts src/help/help.ts src/form/questionform.ts src/form/asked.ts --bundle --minify --charset=utf8 --target=es2020 --format=esm --legal-comments=none --entry-names=[name]-[hash] --outdir=dist --log-level=warning
-//go:generate go tool -modfile=../../../.tools/go.mod esbuild src/website/widget.ts --bundle --minify --charset=utf8 --target=es2018 --supported:dynamic-import=true --format=iife --legal-comments=none --outfile=dist/widget.js --log-level=warning
-//go:generate go tool -modfile=../../../.tools/go.mod esbuild src/website/panel.ts src/website/invite.ts --bundle --minify --charset=utf8 --target=es2020 --format=esm --legal-comments=none --outdir=dist --log-level=warning
-//go:generate go tool -modfile=../../../.tools/go.mod esbuild src/website/faq.ts src/website/inline.ts --bundle --minify --charset=utf8 --target=es2020 --format=iife --legal-comments=none --outdir=dist --log-level=warning
-//go:generate go tool -modfile=../../../.tools/go.mod esbuild src/staff/pushworker.ts --bundle --minify --charset=utf8 --target=es2022 --format=iife --legal-comments=none --outfile=dist/pushworker.js --log-level=warning
-//go:generate go tool -modfile=../../../.tools/go.mod esbuild src/shared/app.css src/help/help.css src/form/questionform.css --bundle --minify --charset=utf8 --supported:nesting=false --supported:media-range=false --legal-comments=none --entry-names=[name]-[hash] --outdir=dist --log-level=warning
+//go:generate esbuild src/staff/staff.ts src/staff/staff.css src/board/board.ts src/staff/widgetsetup.ts src/staff/department.ts src/staff/team.ts src/ticket/ticket.ts src/ticket/newticket.ts src/staff/rota.ts src/staff/replies.ts src/staff/alertsettings.ts --bundle --minify --charset=utf8 --target=es2022 --format=esm --legal-comments=none --entry-names=[name]-[hash] --outdir=dist --log-level=warning
+//go:generate esbuild src/chat/chat.ts src/help/help.ts src/form/questionform.ts src/form/asked.ts --bundle --minify --charset=utf8 --target=es2020 --format=esm --legal-comments=none --entry-names=[name]-[hash] --outdir=dist --log-level=warning
+//go:generate esbuild src/website/widget.ts --bundle --minify --charset=utf8 --target=es2018 --supported:dynamic-import=true --format=iife --legal-comments=none --outfile=dist/widget.js --log-level=warning
+//go:generate esbuild src/website/panel.ts src/website/invite.ts --bundle --minify --charset=utf8 --target=es2020 --format=esm --legal-comments=none --outdir=dist --log-level=warning
+//go:generate esbuild src/website/faq.ts src/website/inline.ts --bundle --minify --charset=utf8 --target=es2020 --format=iife --legal-comments=none --outdir=dist --log-level=warning
+//go:generate esbuild src/staff/pushworker.ts --bundle --minify --charset=utf8 --target=es2022 --format=iife --legal-comments=none --outfile=dist/pushworker.js --log-level=warning
+//go:generate esbuild src/shared/app.css src/help/help.css src/form/questionform.css --bundle --minify --charset=utf8 --supported:nesting=false --supported:media-range=false --legal-comments=none --entry-names=[name]-[hash] --outdir=dist --log-level=warning
 //go:generate cp src/staff/manifest.webmanifest src/staff/icon.svg src/staff/icon.png dist
 
 import (
