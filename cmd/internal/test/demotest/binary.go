@@ -33,7 +33,7 @@ var program = sync.OnceValues(func() (string, error) {
 var built string // folder of the binary, removed by Main
 
 // Main runs a package's tests, removes the binary and exits. Call it from TestMain.
-func Main(m *testing.M) {
+func Main(m interface{ Run() int }) {
 	code := m.Run()
 	if built != "" {
 		os.RemoveAll(built)

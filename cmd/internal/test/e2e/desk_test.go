@@ -6,9 +6,10 @@ import (
 	"testing"
 
 	"refdesk/cmd/internal/test/demotest"
+	"refdesk/gateway/web/webtest"
 )
 
-func TestMain(m *testing.M) { demotest.Main(m) }
+func TestMain(m *testing.M) { demotest.Main(webtest.Main{M: m}) }
 
 // runningDemo is a demo with the methods that only this package's tests need.
 type runningDemo struct{ *demotest.Demo }

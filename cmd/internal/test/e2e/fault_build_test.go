@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -70,8 +71,8 @@ func writeOverlay(t testing.TB, dir, name string, edits []edit) {
 	}
 }
 
-// overlaid builds a variant with the overlay.json that write puts into a folder.
-func (v *variants) overlaid(t testing.TB, name string, write func(dir string)) string {
+// overlaid builds a variant with the overlay.json that write puts into a folder, and any further flags of go build.
+func (v *variants) overlaid(t testing.TB, name string, write func(dir string), flags ...string) string {
 	t.Helper()
 	testenv.Integration(t)
 	testenv.NeedRealClock(t) // a build takes one overlay
@@ -83,7 +84,9 @@ func (v *variants) overlaid(t testing.TB, name string, write func(dir string)) s
 	}
 	dir := t.TempDir()
 	write(dir)
-	cmd := testenv.Command("go", "build", "-ldflags=-s -w", "-overlay", filepath.Join(dir, "overlay.json"), "-o", out, "refdesk/cmd/refdesk")
+	build := []string{"build", "-ldflags=-s -w", "-overlay", filepath.Join(dir, "overlay.json"), "-o", out}
+	cmd := testenv.Command("go", slices.Concat(build, flags, []string{"refdesk/cmd/refdesk"})...)
+	cmd.Env = append(cmd.Environ(), "GOGC=400") // speeds up the compiler
 	if said, err := cmd.CombinedOutput(); err != nil {
 		t.Fatalf("build variant %s: %v\n%s", name, err, said)
 	}
@@ -94,13 +97,14 @@ func (v *variants) overlaid(t testing.TB, name string, write func(dir string)) s
 	return out
 }
 
-// shifted returns the program whose wall clock testenv.ClockEnv shifts, in all that it does.
+// shifted returns the program whose wall clock testenv.ClockEnv shifts, in all that it does. The overlay changes package
+// time, so Go compiles everything again. Without optimisations, that takes about half as long.
 func (v *variants) shifted(t testing.TB) string {
 	return v.overlaid(t, "shifted", func(dir string) {
 		if said, err := testenv.Command(filepath.Join(moduleRoot, ".ci", "shifted-clock"), dir).CombinedOutput(); err != nil {
 			t.Fatalf("running shifted-clock: %v\n%s", err, said)
 		}
-	})
+	}, "-gcflags=all=-dwarf=false -N -l")
 }
 
 // eagerSnapshots returns the program with a log that is cut after some hundred entries, in small files.
