@@ -3,7 +3,7 @@
 define HELP
 Getting started:
   make run               Build refdesk and start a demo library with sample data
-  make test              Run the quick tests, which need only Go
+  make test              Run a selection of the tests, which needs only Go
 
 Installing (docs/operations/packages.md):
   make build             Build bin/refdesk
@@ -16,6 +16,7 @@ Developing (docs/development/contributing.md):
   make lint              Run go vet, staticcheck, gofumpt, Biome and the TypeScript type check
   make format            Format the files that make lint checks
   make generate          Rebuild generated files, such as the pages' scripts (needs Node.js and npm)
+  make test-all          Run the quick tests of every package, which need only Go
   make test-race         Run the concurrent packages under the race detector
   make test-integration  Run all tests, with browsers, real clients and servers, and earlier releases
                          (as root on Debian, it lists and then installs what is missing)
@@ -73,7 +74,7 @@ FAULTS   ?= all:2
 CLIENTS  ?= all
 KEYCLOAK ?= 26.4.0
 DAY      ?=
-PACKAGES ?= ./...
+PACKAGES ?=
 ARGS     ?=
 BENCH    ?=
 PREFIX   ?= /usr/local
@@ -107,21 +108,29 @@ TEST_TIMEOUT ?= 2h
 export RAPID_SEED ?= 1
 
 # In the whole suite, these start first because they take longest.
-LONGEST := $(if $(filter ./...,$(PACKAGES)),./cmd/internal/test/e2e ./cmd/internal/node ./cluster ./gateway/web/staff/board)
+LONGEST := ./cmd/internal/test/e2e ./cmd/internal/node ./cluster ./gateway/web/staff/board
+SUITE   := $(or $(PACKAGES),$(LONGEST) ./...)
 
 # Every target opts in to the tests that need more than Go. Only -short still skips them.
 export REFDESK_INTEGRATION := 1
 
-# This tag makes `make test` leave out the in-package tests of the staff pages, because Go compiles all the pages again for each.
+# What `make test` runs. The first line tests the main job on real nodes, the domain's rules, erasure and Undo, the bot, and the data of
+# earlier releases. The second adds the packages that reach the most further statements for their CPU time.
+SELECTION := ./cmd/internal/test/smoke ./cluster/desk ./gateway/console ./gateway/ops/ticketops ./cmd/internal/test/compat \
+             $(addprefix ./gateway/web/staff/,tickets imports faqs) ./gateway/xmpp/component ./cmd/internal/test/e2e/mailweek
+
+# This tag makes `make test` and `make test-all` leave out the in-package tests of the staff pages, because Go compiles all the pages
+# again for each.
 TEST_TAGS ?= quick
 
 # go vet is left to `make lint`.
 GOTESTSUM := $(TOOL) gotest.tools/gotestsum --format pkgname --format-hide-empty-pkg
 TESTFLAGS := -vet=off $(STRIP) -p $(PARALLEL) -parallel $(PARALLEL) -shuffle=on -timeout $(TEST_TIMEOUT)
+QUICK     := $(GO) test -v -short -tags "$(TEST_TAGS)" $(TESTFLAGS)
 
 SOURCES := bridge cluster cmd docs gateway search
 
-.PHONY: run help dev build install package image image-test engine package-test test quick test-integration test-race other-day \
+.PHONY: run help dev build install package image image-test engine package-test test test-all test-integration test-race other-day \
         lint format vulns simulate fuzz e2e e2e-clients e2e-desktop e2e-sso proof faults bench bench-years microbench table pictures \
         generate fresh check go clients
 
@@ -138,7 +147,7 @@ dev: go
 
 # Collecting garbage less often speeds up the compiler, the linker, the linters and the tests. It does not change the binary. The demo and
 # make test-integration keep the default.
-build test lint: export GOGC ?= 400
+build test test-all test-race lint: export GOGC ?= 400
 
 build: go
 ifeq ($(wildcard bin/refdesk),)
@@ -182,13 +191,20 @@ package-test: package
 	REFDESK_PACKAGE=$$(ls "$(abspath dist)"/*_$$($(GO) env GOHOSTARCH).deb) $(GO) test -count=1 -v -timeout 60m -run 'TestPackage' ./cmd/internal/test/e2e
 
 test: go
-	@echo "Compiling and running the quick tests. make test-integration runs those that are skipped here."
-	@$(GOTESTSUM) --hide-summary=skipped --post-run-command=.ci/count-tests -- -short -tags "$(TEST_TAGS)" $(TESTFLAGS) $(PACKAGES)
+ifeq ($(PACKAGES),)
+	@echo "Compiling and running the tests of $(words $(SELECTION)) packages."
+	@.ci/summarise-tests "This was a selection. make test-all runs every package's quick tests, and make test-integration all tests." \
+		$(QUICK) $(SELECTION)
+else
+	@$(MAKE) --no-print-directory test-all
+endif
 
-quick: test
+test-all: go
+	@echo "Compiling and running the quick tests. make test-integration runs those that are skipped here."
+	@.ci/summarise-tests "" $(QUICK) $(or $(PACKAGES),./...)
 
 test-integration: go clients
-	@$(GOTESTSUM) -- $(TESTFLAGS) $(LONGEST) $(PACKAGES)
+	@$(GOTESTSUM) -- $(TESTFLAGS) $(SUITE)
 
 # Only these targets may build releases before the last two. Elsewhere, a test that asks for one is skipped if it matches RELEASE_TESTS,
 # and fails otherwise. See cmd/internal/test/compat.
@@ -209,7 +225,7 @@ other-day: go clients
 	@set -e; now=$$(date +%s); then=$(if $(DAY),$$(date -d "$(DAY)" +%s),$$((now + 86400 + $$(od -An -N4 -tu4 /dev/urandom) % 31536000))); \
 	echo "make other-day DAY=\"$$(date -d @$$then '+%F %T %z' 2>/dev/null || date -r $$then '+%F %T %z')\""; \
 	REFDESK_TEST_CLOCK=$$((then - now)) GOFLAGS="$$($(GO) env GOFLAGS) '-overlay=$(abspath bin/shifted-clock/overlay.json)'" \
-		$(GOTESTSUM) -- $(TESTFLAGS) $(LONGEST) $(PACKAGES)
+		$(GOTESTSUM) -- $(TESTFLAGS) $(SUITE)
 
 # Browser tests are left to make test-integration: the socket tests reach the same server code in a fraction of the time.
 test-race: go clients

@@ -27,6 +27,22 @@ jobs:
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: make faults
 
+  releases:
+    runs-on: ubuntu-latest
+    timeout-minutes: 150
+    container:
+      image: golang:1.27-bookworm
+      options: --privileged --init
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0 # every earlier release is built from git
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: make test-releases CI=true
+
   new-seeds:
     runs-on: ubuntu-latest
     timeout-minutes: 150
@@ -37,7 +53,7 @@ jobs:
         with:
           fetch-depth: 0
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: make test TEST_TAGS= RAPID_SEED=0 RAPID_CHECKS=5000
+      - run: make test-all TEST_TAGS= RAPID_SEED=0 RAPID_CHECKS=5000
 
   new-histories:
     runs-on: ubuntu-latest

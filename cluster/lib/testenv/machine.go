@@ -40,7 +40,7 @@ func Integration(t testing.TB) {
 }
 
 // SkipIfShort marks a test that needs only Go, but takes several seconds. It skips the test under
-// -short, which `make test` passes.
+// -short, which `make test` and `make test-all` pass.
 func SkipIfShort(t testing.TB) {
 	t.Helper()
 	if testing.Short() {
