@@ -8,7 +8,6 @@ package convert
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -275,7 +274,7 @@ func (n *node) ask(ctx context.Context) view {
 		asking.Go(func() {
 			var data []byte
 			if data, errs[i] = n.port.AskPosition(ctx, id); errs[i] == nil {
-				errs[i] = json.Unmarshal(data, &answers[i])
+				answers[i], errs[i] = decodePosition(data)
 			}
 		})
 	}
