@@ -386,6 +386,39 @@ func TestUpgradedDeskOptsInToAutoClose(t *testing.T) {
 	}
 }
 
+func TestUpgradeGivesUnusedDeskTheDefaults(t *testing.T) {
+	for used, wantDays := range map[bool]uint64{false: desk.DefaultCloseAfter, true: 0} {
+		s := newTestStore(t)
+		if used {
+			s.receiveMail(miaAddress, desk.AuthPass, nil)
+		}
+		upgradeFrom(t, s.Store, 6)
+
+		s.view(node, func(r desk.Reader) {
+			if got := must1(r.Department("reference")).CloseAfter; got != wantDays {
+				t.Errorf("used %t: got tickets closed after %d days, want %d", used, got, wantDays)
+			}
+			if got := r.AlwaysMaskedNames(); got == used {
+				t.Errorf("used %t: got AlwaysMaskedNames %t, want %t", used, got, !used)
+			}
+		})
+	}
+}
+
+func TestUpgradeRecordsWhereReadMarkersBegin(t *testing.T) {
+	s := newTestStore(t)
+	s.receiveMail(miaAddress, desk.AuthPass, nil)
+	var want uint64
+	write(s.Store, func(tx desk.Tx) { want = desk.CurrentCursor(tx).Seq })
+
+	upgradeFrom(t, s.Store, 8)
+	s.view(node, func(r desk.Reader) {
+		if got := r.ReadMarkersSince(); got != want {
+			t.Errorf("got seq %d, want %d, the last before the upgrade", got, want)
+		}
+	})
+}
+
 func TestUpgradeKeepsSubjectNumbers(t *testing.T) {
 	for _, used := range []bool{false, true} {
 		s := newTestStore(t)
