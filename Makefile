@@ -117,7 +117,7 @@ export REFDESK_INTEGRATION := 1
 # What `make test` runs. The first line tests the main job on real nodes, the domain's rules, erasure and Undo, the bot, and the data of
 # earlier releases. The second adds the packages that reach the most further statements for their CPU time.
 SELECTION := ./cmd/internal/test/smoke ./cluster/desk ./gateway/console ./gateway/ops/ticketops ./cmd/internal/test/compat \
-             $(addprefix ./gateway/web/staff/,tickets imports faqs) ./gateway/xmpp/component ./cmd/internal/test/e2e/mailweek
+             $(addprefix ./gateway/web/staff/,tickets imports faqs)
 
 # This tag makes `make test` and `make test-all` leave out the in-package tests of the staff pages, because Go compiles all the pages
 # again for each.
