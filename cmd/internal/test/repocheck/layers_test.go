@@ -49,6 +49,7 @@ func testOnly() []string {
 		"gateway/web/internal/olddesktest", "gateway/web/internal/openapitest",
 		"gateway/web/staff/internal/stafftest", "cmd/internal/test/desksim",
 		"cluster/desk/internal/ruletest", "cmd/internal/test/demotest", "gateway/xmpp/xmpptest/converse",
+		"gateway/auth/kdf/kdftest",
 	}
 }
 

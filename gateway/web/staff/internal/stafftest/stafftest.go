@@ -9,22 +9,16 @@
 package stafftest
 
 import (
-	"crypto/sha256"
-	"slices"
 	"testing"
 
 	"go.uber.org/goleak"
 
-	"refdesk/gateway/auth/kdf"
+	"refdesk/gateway/auth/kdf/kdftest"
 	"refdesk/gateway/web/webtest"
 )
 
 // Main runs a package's tests with one shared Chromium, and fails if they leak goroutines.
 func Main(m *testing.M) {
-	// Real password hashing would take a third of the time. It is tested in gateway/auth.
-	kdf.Argon2id = func(password, salt []byte, _, _ uint32, _ uint8, keyLen uint32) []byte {
-		sum := sha256.Sum256(slices.Concat(salt, password))
-		return sum[:keyLen]
-	}
+	kdftest.UseCheapHash() // real password hashing would take a third of the time
 	goleak.VerifyTestMain(webtest.Main{M: m})
 }
