@@ -190,13 +190,13 @@ package-test: package
 		apt-get install -y -qq --no-install-recommends mmdebstrap systemd-container curl >/dev/null
 	REFDESK_PACKAGE=$$(ls "$(abspath dist)"/*_$$($(GO) env GOHOSTARCH).deb) $(GO) test -count=1 -v -timeout 60m -run 'TestPackage' ./cmd/internal/test/e2e
 
-test: go
 ifeq ($(PACKAGES),)
+test: go
 	@echo "Compiling and running the tests of $(words $(SELECTION)) packages."
 	@.ci/summarise-tests "This was a selection. make test-all runs every package's quick tests, and make test-integration all tests." \
 		$(QUICK) $(SELECTION)
 else
-	@$(MAKE) --no-print-directory test-all
+test: test-all
 endif
 
 test-all: go
